@@ -118,7 +118,7 @@ extension AdviceFollower.Reply {
 
 extension HalfDoneWorkTests {
   /// A running cluster, whose user works on the first node.
-  private struct Cluster {
+  struct Cluster {
     let world: World
     let director: Int
     let file: String
@@ -157,7 +157,9 @@ extension HalfDoneWorkTests {
       String(decoding: world.state.withLock { $0.nodes[node].content }, as: UTF8.self)
     }
 
-    private func pause() { world.wait(director, for: .time(world.now + .seconds(20))) }
+    func pause(seconds: Int = 20) {
+      world.wait(director, for: .time(world.now + .seconds(seconds)))
+    }
 
     /// Runs a command; `fault` strikes when that announces the step with this number.
     func type(

@@ -40,17 +40,21 @@ extension Diagnosis {
 
   /// Replaces the advice to wait or to recover if the change is waiting for the user.
   private func askingForConfirmation(in findings: [Finding]) -> [Finding] {
-    guard var request = survey.awaitedConfirmation(here: here ?? named) else { return findings }
-    // A single change leaves nothing unfinished, and scripts run `doctor` before they confirm it.
+    guard var request = survey.awaitedDecision(here: here ?? named) else { return findings }
     guard findings.contains(where: { $0.cause.kind == .changeUnfinished }) else {
-      request.isNote = true
+      // A single change leaves nothing unfinished, and scripts run `doctor` before they confirm it.
+      request.isNote = request.work?.holdReasons == nil && !request.isOfMissedRollback
       return findings + [Finding(node: nil, cause: request, concerned: Set(labels))]
     }
     return findings.map { finding in
       var finding = finding
       switch finding.cause.cure {
       case .wait, .recover: finding.cause = request
-      default: break
+      default: return finding
+      }
+      // The message names its nodes, and the others wait for it as well.
+      if request.isOfMissedRollback {
+        return Finding(node: nil, cause: request, concerned: Set(labels))
       }
       return finding
     }

@@ -198,6 +198,7 @@ public struct DoctorReport: Sendable, Encodable {
       "healthy": causes.isEmpty, "causes": causes, "notes": notes, "right": soundSubjects,
       "notAsked": notAsked.map { ["node": $0.label, "reason": $0.reason] }, "history": history,
       "plan": plan, "next": next,
+      "unfinished": (causes + notes).lazy.compactMap(\.cause.work).first?.json,
     ]
     try json.encode(to: encoder)
   }

@@ -42,5 +42,13 @@ package struct LocalMachine: Sendable {
     JobRunner.hasWork(path: path, state: state, direction, on: environment)
   }
 
+  /// Returns the unfinished work on the file of the running corosync; nil if none can be read.
+  package func unfinishedWork() -> UnfinishedWork? {
+    var options = EditOptions()
+    options.isDryRun = true
+    return try? live(path: nil, state: nil, command: "corosync-edit").editor(options)
+      .unfinishedWork()
+  }
+
   package func putPacemakerAside() throws { _ = try environment.putPacemakerAside() }
 }

@@ -92,4 +92,13 @@ extension SafeEditor {
   package func forecastRecovery() -> RecoveryForecast? {
     RecoveryForecaster(for: self).forecast()
   }
+
+  /// Returns the lines about a series with which `recover` has not gone on, since a step has failed.
+  package func adviceOnSkippedSeries() -> [String] {
+    if let work = try? unfinishedSeries(), work.state == .rollingBack {
+      return ["\(work)"] + UnfinishedWorkAdvisor(work).lines
+    }
+    let work = UnfinishedWork(.series, .stopped)
+    return UnfinishedWorkAdvisor(work, forecast: forecastRecovery(), forced: options.forced).lines
+  }
 }

@@ -133,7 +133,7 @@ struct ChangeOutcomePrinter: Sendable {
       let away = ending.awayNodes
       console.note(ending.advice(for: away, editor.reports(of: away)))
     }
-    console.complain(ending.nextStep)
+    console.complain(ending.nextStep + editor.adviceOnHold(after: outcome))
   }
 
   /// Returns the lines about the findings of a file for which no plan was shown.

@@ -123,6 +123,8 @@ struct ChangeReporter: WaitObserver, PlanObserver {
 
   func didEnd(_ step: SeriesStep, succeeded: Bool) { progress.end(step, succeeded: succeeded) }
 
+  func didRollBack(_ step: SeriesStep) { progress.endRollback(of: step) }
+
   func report(_ event: EditEvent) {
     switch event {
     case .reached(let nodes, let version, let haveOneFile):
@@ -147,9 +149,7 @@ struct ChangeReporter: WaitObserver, PlanObserver {
     case .recovering(let entry):
       console.note(
         "change \(nameOfChange(entry.id)) was left unfinished; completing or rolling it back first")
-      signals?.mayEnd(
-        saying: ["to complete or roll back the change: \(here: "corosync-edit recover")"],
-        .uncertain)
+      signals?.mayEnd(saying: UnfinishedWorkAdvisor(stopped: .change).lines, .uncertain)
     case .settling(let id):
       let name = EntryID(id).map(nameOfChange) ?? id
       console.note("waiting for the nodes to finish the previous change, \(name)")
@@ -179,6 +179,7 @@ struct ChangeReporter: WaitObserver, PlanObserver {
     let isAfterSignal = isInterruption(reasons)
     // A signal that only pauses a series is no error.
     let isPause = isAfterSignal && signals?.pausesSeries == true
+    if !isAfterSignal { progress.fail() }
     if !isPause { console.complain(reasons.map { "error: \($0)" }) }
     if !isAfterSignal { console.note("rolling back") }
     progress.beginRollback()

@@ -61,24 +61,7 @@ struct JobPrinter {
       isOver ? outcome.reasons.flatMap(\.linesWithoutOverride) : outcome.reasons.lines)
     if console.format == .text { console.output(Self.steps(of: outcome) + [outcome.summary]) }
     screen.warn(outcome.warnings)
-    guard outcome.result == .uncertain else { return }
-    console.complain(linesAfterFix(Self.nextSteps(after: outcome)))
-  }
-
-  /// The way forward, and the one alternative that the job still has.
-  private static func nextSteps(after outcome: JobOutcome) -> [String] {
-    if outcome.isRepair { return ["to try again: \(here: "corosync-edit doctor --fix")"] }
-    func line(to way: String, _ command: ShellCommand) -> String {
-      outcome.place.map { "to \(way), \($0.advice(toRun: command))" }
-        ?? "to \(way): \(here: command)"
-    }
-    let alternative =
-      if outcome.isPastReturn {
-        line(to: "keep the current state", "corosync-edit recover --keep")
-      } else {
-        line(to: "roll it back", "corosync-edit recover --back")
-      }
-    return [line(to: "finish it", "corosync-edit recover"), alternative]
+    console.complain(outcome.advice)
   }
 
   /// Returns the state of each step if the job was left unfinished; otherwise nothing.

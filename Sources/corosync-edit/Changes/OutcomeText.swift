@@ -55,7 +55,7 @@ struct OutcomeText {
     // `confirm` has to tell all other nodes, and it is not known if every node can log in to them.
     let place =
       outcome.isConfirmableOnAllNodes ? "any node with ssh access to the others" : "this node"
-    return "you run \"\(here: "corosync-edit confirm")\" on \(place)"
+    return "you run \"\(here: WayOut(.confirm).plainCommand)\" on \(place)"
   }
 
   /// The clause that says where the new links were seen to be connected.
@@ -83,9 +83,7 @@ struct OutcomeText {
     guard outcome.exitStatus != .done else { return [] }
     let account = outcome.failureAccount
     if let account, account.nextStep == .continueMove {
-      let lead =
-        account.isInterruption ? "to continue the move" : "when that is fixed, continue the move"
-      return ["\(lead): \(here: "corosync-edit recover")"]
+      return WayOut(.resume, if: account.isInterruption ? nil : .causeIsFixed).lines
     }
     if let doctor = doctorForLostNodes { return ["to find the cause: \(doctor)"] }
     // If this node's corosync answered before the change and no longer does, only `doctor` works.
@@ -93,9 +91,8 @@ struct OutcomeText {
     let step = hasLostDaemon ? .doctor : account?.nextStep
     return switch step {
     case .doctor: ["to find the cause: \(here: "corosync-edit doctor")"]
-    case .recover, .continueMove:
-      ["when the cause is fixed, to try again: \(here: "corosync-edit recover")"]
-    case .verify: ["to check the result: \(here: "corosync-edit verify")"]
+    case .recover, .continueMove: WayOut(.settle, if: .causeIsFixed).lines
+    case .verify: WayOut(.verify).lines
     case nil: []
     }
   }

@@ -53,7 +53,7 @@ struct RecoveryReporter: RecoveryCaller {
     try target.requireReadableJournal()
     let signals = StopSignals(
       target,
-      finalLines: ["to complete or roll back the change: \(here: "corosync-edit recover")"],
+      finalLines: UnfinishedWorkAdvisor(stopped: .change).lines,
       status: .uncertain)
     let editor = target.editor(options, signals: signals)
     file = (target, editor)
@@ -192,40 +192,8 @@ struct RecoveryReporter: RecoveryCaller {
     // Advice on a failed change has to be followed first, so the series then gets no advice yet.
     let hasAdviceOnChange = failures.contains { !$0.result.advice.isEmpty }
     if outcome.skippedSeries != nil, !hasAdviceOnChange {
-      let advice = RecoveryAdvice(forecast: editor.forecastRecovery(), forced: options.forced)
-      console.complain(advice.lines)
+      console.complain(editor.adviceOnSkippedSeries())
     }
     if let worst = failures.map(\.result.exitStatus.rawValue).max() { throw ExitCode(worst) }
-  }
-}
-
-extension Recovery.Result {
-  var advice: [String] {
-    switch self {
-    case .notWritten, .verified, .completed, .rolledBack, .overtaken, .inProgress: []
-    case .kept: ["\"\(here: "corosync-edit verify")\" shows what the cluster runs"]
-    case .failed:
-      [
-        "when the cause is fixed, to try again: \(here: "corosync-edit recover")",
-        "to leave the file as it is: \(here: "corosync-edit recover --keep")",
-      ]
-    case .waitingForOthers:
-      ["to see how this node comes back: \(here: "corosync-edit doctor")"]
-    case .waiting(_, let version):
-      ["start corosync on this node, then run \"\(here: "corosync-edit recover")\""]
-        + (version.map { Self.adviceAfterStop($0) } ?? [])
-    }
-  }
-
-  /// Advice for nodes that share a file, if the other nodes may have loaded the new content without
-  /// this node seeing it.
-  private static func adviceAfterStop(_ version: UInt64) -> [String] {
-    [
-      "if corosync then exits with \"Received config version (\(version))\", the other nodes run the "
-        + "new content:",
-      "  \(here: "corosync-edit recover --keep")",
-      "  corosync-edit set totem.config_version=\(version + 1) --here",
-      "  start corosync", "  \(here: "corosync-edit reload")",
-    ]
   }
 }

@@ -51,13 +51,8 @@ extension SafeEditError {
   /// Advice that is not in the text of the error.
   var advice: [String] {
     switch self {
-    case .unfinishedSeries: SeriesText.advice
-    // The series may still be running there, or ssh may fail from there too.
-    case .seriesElsewhere(_, let node):
-      [
-        "to see how to finish or undo it, "
-          + CommandPlace(name: node, shell: nil).advice(toRun: "corosync-edit doctor")
-      ]
+    case .unfinishedSeries, .seriesElsewhere, .awaitsWord:
+      blockingWork.map { UnfinishedWorkAdvisor($0).lines } ?? []
     case .unfinished(_, let recovery): recovery.result.advice
     case .store(.otherHardLinks): ["  to override: --force hard-links"]
     case .edit(.conflicts(let conflicts)):
@@ -68,13 +63,19 @@ extension SafeEditError {
     // A file that is known to be an unloaded edit has its own advice.
     case .differentFiles(let files) where files.allSatisfy { $0.edit == nil }:
       Self.adviceToSync(files)
-    case .awaitsWord:
-      [
-        "to keep it: \(here: "corosync-edit confirm")",
-        "to roll it back: \(here: "corosync-edit rollback")",
-      ]
     default: []
     }
+  }
+
+  /// The work for which the command was refused.
+  ///
+  /// The error does not tell a hold or a rollback, so this machine's records are read for those.
+  private var blockingWork: UnfinishedWork? {
+    let recorded = Invocation.machine.unfinishedWork()
+    if let recorded, recorded.awaitsConfirmation || recorded.state == .rollingBack {
+      return recorded
+    }
+    return UnfinishedWork(blockingWith: self)
   }
 
   /// Returns a command for this node's file, and one for each other content.

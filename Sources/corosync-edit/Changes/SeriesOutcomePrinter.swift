@@ -31,6 +31,6 @@ struct SeriesOutcomePrinter {
     }
     if advisesRestart { console.note(text.pendingRestart.advice) }
     console.note(text.adviceForOfflineNodes(asking: editor.reports(of:)))
-    console.complain(text.advice)
+    console.complain(text.advice + editor.adviceOnHold(after: outcome.lastStep))
   }
 }

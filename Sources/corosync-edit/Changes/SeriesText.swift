@@ -49,7 +49,7 @@ struct SeriesText {
     case .completed: "done: all steps are rolled back\(nodesAndVersion)"
     case .unconfirmed where outcome.wasInterrupted:
       "rolled back: \(Self.unchanged(in: outcome.series.contents))\(nodesAndVersion)"
-    case .unconfirmed: "rolled back: the change was not confirmed in time"
+    case .unconfirmed: "rolled back: \(outcome.rollbackCause.clause)"
     case .dropped: "\(positionText); the remaining steps are cancelled"
     case .dryRun: "dry run: nothing was written"
     case .paused, .stopped: "stopped: \(positionText)"
@@ -82,7 +82,10 @@ struct SeriesText {
   }
 
   /// The reasons for a failure, except those that were printed when a rollback began.
-  var failureLines: [String] { recoveryAdvice.refusalWithoutOverrides ?? usualFailureLines }
+  var failureLines: [String] {
+    guard let reasons = advisor.reasonsWithoutOverrides else { return usualFailureLines }
+    return reasons.flatMap(\.linesWithoutOverride) + ["error: the next step is refused"]
+  }
 
   private var usualFailureLines: [String] {
     switch outcome.ending {
@@ -214,15 +217,15 @@ struct SeriesText {
   static func finalLines(before step: SeriesStep, _ path: String, isQuorate: Bool?) -> [String] {
     // The number of applied steps: one that is about to be undone still counts.
     let position = step.isUndone ? step.number : step.number - 1
-    let wayToContinue = Array(advice.prefix(1))
-    let ways = step.isReversible ? advice : wayToContinue
+    let ways =
+      step.isReversible ? UnfinishedWorkAdvisor(stopped: .series).lines : WayOut(.resume).lines
     return ["stopped: \(positionText(position, of: step.count, path))"]
       + clusterLines(isQuorate: isQuorate, temporaryLinks: step.temporaryLinks) + ways
   }
 
   /// The commands to type next; empty if nothing is left to do.
   var advice: [String] {
-    if outcome.leavesStepsToRecover { return recoveryAdvice.lines }
+    if outcome.leavesStepsToRecover { return advisor.lines }
     guard case .failed(let step) = outcome.ending else { return [] }
     return advice(startingWith: step)
   }
@@ -232,15 +235,12 @@ struct SeriesText {
     let first = OutcomeText(outcome: step, path: path).nextStep
     let hasStepsLeft = !outcome.wasDiscarded && step.quorumChange != .lostAfterwards
     guard hasStepsLeft, !step.isRollbackHeld else { return first }
-    return first + [recoveryAdvice.lineForLater]
+    return first + advisor.wayForLater.lines
   }
 
-  private var recoveryAdvice: RecoveryAdvice {
-    RecoveryAdvice(after: outcome, forecast: forecast, forced: forced)
+  private var advisor: UnfinishedWorkAdvisor {
+    UnfinishedWorkAdvisor(after: outcome, forecast: forecast, forced: forced)
   }
-
-  /// The commands to continue, to roll back and to keep the current state, in this order.
-  static let advice = RecoveryAdvice().lines
 }
 
 extension Node {

@@ -14,6 +14,9 @@ final class StepProgress: Sendable {
     var heading: StepHeading
     let start: Duration
 
+    /// True if its failure is shown, and its rollback is running.
+    var hasFailed = false
+
     /// What the step is doing or waiting for; nil until that is reported.
     var stage: String?
   }
@@ -67,9 +70,29 @@ final class StepProgress: Sendable {
 
   func end(_ step: SeriesStep, succeeded: Bool) {
     guard !step.isPartOfJob, let running = state.withLock({ $0.running.take() }) else { return }
-    let result =
-      "\(succeeded ? Self.success(of: step) : "failed"), \(elapsed(since: running.start))"
-    console.note(usesOnlyLiveLine ? StepHeading(step).line(with: result) : "  \(result)")
+    show(result: succeeded ? Self.success(of: step) : "failed", of: running)
+  }
+
+  /// Shows that the current step has failed; the next result is that of its rollback.
+  func fail() {
+    let now = clock.uptime()
+    let failed = state.withLock { state -> RunningStep? in
+      guard let running = state.running, !running.hasFailed else { return nil }
+      state.running = RunningStep(heading: running.heading, start: now, hasFailed: true)
+      return running
+    }
+    if let failed { show(result: "failed", of: failed) }
+  }
+
+  /// Ends a step that has failed, and whose rollback has succeeded.
+  func endRollback(of step: SeriesStep) {
+    guard !step.isPartOfJob, let running = state.withLock({ $0.running.take() }) else { return }
+    show(result: running.hasFailed ? "ok" : "failed", of: running)
+  }
+
+  private func show(result: String, of step: RunningStep) {
+    let result = "\(result), \(elapsed(since: step.start))"
+    console.note(usesOnlyLiveLine ? step.heading.line(with: result) : "  \(result)")
   }
 
   private static func success(of step: SeriesStep) -> String {

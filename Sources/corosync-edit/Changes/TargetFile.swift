@@ -182,74 +182,24 @@ extension TargetFile {
   /// to run.
   convenience init(reading input: InputFileOptions, _ console: Console) throws {
     try self.init(input.filesForReading, console)
-    console.complain(try warnings())
+    console.complain(warnings(about: try dryRunEditor().unfinishedWork()))
   }
 
   /// The lines about unfinished work, and about a file that can't be changed.
-  func warnings() throws -> [String] {
-    if let command = try? dryRunEditor().unconfirmedSeriesInRollback() {
-      return [
-        "warning: \"\(escaped(command))\" was not confirmed, and its steps are being rolled back",
-        hintLine("if that makes no progress: \(here: "corosync-edit recover --back")"),
-      ]
+  func warnings(about work: UnfinishedWork?) -> [String] {
+    let ofFile = store.objection.map { ["warning: \($0)"] } ?? []
+    guard let work, work.deservesWarning else { return ofFile }
+    let advisor = UnfinishedWorkAdvisor(work)
+    let ways = advisor.ways.flatMap { way in
+      [hintLine(way.clause)] + way.risks.map { "    \($0)" }
     }
-    var lines =
-      if let job = try dryRunEditor().unfinishedJob() {
-        ["warning: \(job)", "  \(advice(about: job))"]
-      } else {
-        try dryRunEditor().openEntries().flatMap(warning(about:))
-      }
-    if let objection = store.objection { lines.append("warning: \(objection)") }
-    return try lines + warningAboutOpenSeries()
+    return ["warning: \(work)"] + [advisor.hint].compactMap(\.self).map(hintLine) + ways + ofFile
   }
 
   /// Returns an editor for dry runs; it connects to other nodes only if `nodes` is given and allows
   /// that.
   func dryRunEditor(reaching nodes: HereOrSSHOptions? = nil) -> SafeEditor {
     editor(EditOptions(reach: nodes?.reach(for: console), limit: .seconds(10), isDryRun: true))
-  }
-
-  /// Without quorum a job may not be able to go on, and only `doctor` finds out what comes first.
-  private func advice(about job: UnfinishedJob) -> String {
-    let lacksQuorum = (try? cluster?.state(within: .seconds(2)))?.quorum?.isQuorate == false
-    guard lacksQuorum, job.process == nil else { return job.objection.advice }
-    return "unless it is still running, find the next step: \(here: "corosync-edit doctor")"
-  }
-
-  private func warning(about entry: JournalEntry) throws -> [String] {
-    if let seconds = entry.secondsToConfirm(at: Invocation.machine.clock.now()), seconds > 0 {
-      return [
-        "warning: change \(store.name(ofChange: entry.id)) will be rolled back in \(seconds) s",
-        hintLine("to keep it: \(here: "corosync-edit confirm")"),
-        hintLine("to roll it back now: \(here: "corosync-edit rollback")"),
-      ]
-    }
-    // A change on which a program is still working is no reason for a warning.
-    if try store.journal.isHeldByLivingProcess(entry.id) { return [] }
-    return [
-      "warning: change \(store.name(ofChange: entry.id)) was left unfinished by process \(entry.process.id)",
-      hintLine("to complete it or roll it back: \(here: "corosync-edit recover")"),
-    ]
-  }
-
-  private func warningAboutOpenSeries() throws -> [String] {
-    // While the last step waits for confirmation, `recover` is refused.
-    if try dryRunEditor().unconfirmedEntry() != nil { return [] }
-    // The check that precedes every change throws an error that describes the open series.
-    do {
-      try dryRunEditor().refuseDuringSeries()
-      return []
-    } catch {
-      switch error {
-      case .unfinishedSeries, .seriesElsewhere:
-        let advice =
-          cluster == nil
-          ? [hintLine("the steps can go on only while corosync is running")] : error.advice
-        return ["warning: \(error.seriesProgress)"] + advice
-      case .seriesBusy: return []  // The program that runs the series reports on it.
-      default: throw error
-      }
-    }
   }
 
   func view() throws -> FileWithClusterState {

@@ -166,11 +166,6 @@ extension Console {
 /// The line below an error or a warning that says what to do.
 func hintLine(_ advice: String) -> String { "  hint: \(advice)" }
 
-/// The lines for commands that would be refused as long as the cause of an error persists.
-func linesAfterFix(_ steps: [String]) -> [String] {
-  ["when the cause is fixed:"] + steps.map { "  \($0)" }
-}
-
 enum ColorChoice: String, ExpressibleByArgument, CaseIterable {
   /// Colors on a terminal that supports them, unless `NO_COLOR` is set: see no-color.org.
   case auto

@@ -144,7 +144,7 @@ extension JobTests {
       let result = try program.resumed()
       try lab.ssh("start", "tres")
       #expect(result.status == 5 && !result.output.contains("unchanged"), "\(result)")
-      #expect(result.errors.contains("to roll it back: corosync-edit recover --back"), "\(result)")
+      #expect(result.errors.contains("to roll back: corosync-edit recover --back"), "\(result)")
       let undone = try lab.edit("recover", "--back")
       #expect(undone.status == 0 && undone.output.contains("unchanged"), "\(undone)")
       #expect(try lab.marks() == before, "\(undone)")

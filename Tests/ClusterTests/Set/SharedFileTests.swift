@@ -194,7 +194,7 @@ extension ClusterTests {
       let version = try version()
       let program = try CommandProcess.path(ofProduct: "unchecked-edit")
       #expect(try lab.run([program, "totem.token_warning", "80", "die"]).status != 0)
-      #expect(try lab.edit("status").errors.contains("roll it back: corosync-edit recover\n"))
+      #expect(try lab.edit("status").errors.contains("back the change: corosync-edit recover\n"))
       let verified = try lab.edit("verify")
       #expect(verified.status == 1, "\(verified)")
       let result = try lab.edit("recover")

@@ -113,7 +113,7 @@ struct EarlierJobRecordsTests {
     let objection = try #require(error?.reasons.first)
     #expect(objection.id == UnfinishedJob.objectionID)
     #expect(objection.message.contains("corosync-edit \(earlier.command)"))
-    #expect(objection.advice.contains("finish it: corosync-edit recover"))
+    #expect(objection.advice.contains("to continue: corosync-edit recover"))
     #expect(objection.advice.contains("corosync-edit recover --back") == earlier.canBeUndone)
     #expect(try bench.text() == before)
   }

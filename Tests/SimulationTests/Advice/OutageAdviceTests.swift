@@ -114,6 +114,9 @@ import Testing
     .verySlow,
     arguments: [
       41003,  // a move on pmxcfs that has lost ssh before its first step
+      41013,  // a step that offline nodes keep open, on a node without quorum
+      74_120_199,  // the same on two nodes
+      74_120_117,  // a new node that has joined, and then lost ssh
       41015,  // a job, seen from the node that has lost ssh
       74_120_053,  // the record of a job that has ended, on a node without ssh
     ] as [UInt64])

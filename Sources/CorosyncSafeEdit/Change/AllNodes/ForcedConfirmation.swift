@@ -14,22 +14,17 @@ struct ForcedConfirmation: ReadsLocalNode {
   let entry: JournalEntry
   let state: ClusterState
 
-  /// The checks that the user has to override; nil if the members can't confirm the change.
-  var neededOverrides: [CheckName]? {
-    guard let objections = try? objections(), objections.allSatisfy(\.isForcible) else {
-      return nil
-    }
-    return [.members] + objections.map { CheckName(rawValue: $0.id) }
+  /// The objections that the user has to override; nil if the members can't confirm the change.
+  var neededOverrides: [Objection]? {
+    guard let objections = try? objections(), objections.allSatisfy(\.isForcible),
+      let offline = try? offlineNodes()
+    else { return nil }
+    let risk = "\(offline) may come back with another file, which takes a repair"
+    return [Objection(forcedBy: Preflight.Check.members, risk, advice: "")] + objections
   }
 
   /// The command that keeps the change, with its condition; nil if none would be accepted.
-  var advice: String? {
-    guard let checks = neededOverrides, let offline = try? offlineNodes() else { return nil }
-    let confirm: ShellCommand = "corosync-edit confirm"
-    let command = confirm.appending(checks.flatMap { ["--force", $0.rawValue] })
-    if checks == [.members] { return "to keep it without \(offline): \(here: command)" }
-    return "to keep it, power \(offline) off, and then run: \(here: command)"
-  }
+  var advice: String? { neededOverrides.map { WayOut(confirmingDespite: $0).clause } }
 
   /// Makes the change final on the members; `commit` makes them record it.
   func run(commit: ([NodeConnection]) throws(SafeEditError) -> Void) throws(SafeEditError) {

@@ -12,6 +12,9 @@ struct OfflineNodesOfChange {
   /// True if the change can't be closed yet, because the shared file of Proxmox VE lacks its result.
   let isSharedFileDue: Bool
 
+  /// True if the change is a step of a series, with which `recover` would go on.
+  private let isStepOfSeries: Bool
+
   /// Returns nil unless the members have the same file, and their guards wait only for offline nodes.
   init?(_ views: [NodeFileAndOpenChanges]) {
     let open = views.compactMap(\.open)
@@ -24,6 +27,7 @@ struct OfflineNodesOfChange {
     entry = first.entry
     self.nodes = Set(nodes.map { NodeID(rawValue: $0) })
     isSharedFileDue = open.contains { $0.isSharedFileDue == true }
+    isStepOfSeries = views.contains { $0.series != nil }
   }
 
   /// Returns true if the shared file is due, and can't be written for lack of quorum.
@@ -55,9 +59,13 @@ struct OfflineNodesOfChange {
     -> String
   {
     let recover: ShellCommand = "corosync-edit recover --force members"
-    guard awaitsQuorum(state), let state else { return ", or continue anyway: \(here: recover)" }
+    let diagnosis = "; to find the cause: \(here: "corosync-edit doctor")"
+    guard awaitsQuorum(state), let state else {
+      let isNextStepRefused = isStepOfSeries && state?.quorum?.isQuorate == false
+      return isNextStepRefused ? diagnosis : ", or continue anyway: \(here: recover)"
+    }
     guard let rescue = ExpectedVotesPreflight.advice(for: state, live, host) else {
-      return "; to find the cause: \(here: "corosync-edit doctor")"
+      return diagnosis
     }
     let commands = ShellCommand(inOrder: [rescue.command, recover])
     return ", or continue \(rescue.condition): \(here: commands)"

@@ -60,6 +60,10 @@ extension ConfirmedObserver: PlanObserver {
   package func didEnd(_ step: SeriesStep, succeeded: Bool) {
     if !hiding.contains(.step) { base.ofPlans?.didEnd(step, succeeded: succeeded) }
   }
+
+  package func didRollBack(_ step: SeriesStep) {
+    if !hiding.contains(.step) { base.ofPlans?.didRollBack(step) }
+  }
 }
 
 extension ConfirmedObserver {

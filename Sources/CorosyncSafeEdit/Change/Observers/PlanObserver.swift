@@ -11,6 +11,9 @@ package protocol PlanObserver: EditObserver {
 
   /// Called when the step of the latest ``EditEvent/step(_:)`` with these titles has ended.
   func didEnd(_ step: SeriesStep, succeeded: Bool)
+
+  /// Called in place of ``didEnd(_:succeeded:)`` if the step has failed, and is rolled back.
+  func didRollBack(_ step: SeriesStep)
 }
 
 extension EditObserver {

@@ -45,6 +45,9 @@ public struct SeriesOutcome: Sendable {
   /// True if the failed or unconfirmed step was rolled back only because the user has stopped it.
   package internal(set) var wasInterrupted = false
 
+  /// The reason for the rollback if the series has ended as ``Ending/unconfirmed``.
+  package internal(set) var rollbackCause = RollbackCause.deadline
+
   /// The `config_version` of the file; after a success, the one that the nodes were seen to run.
   ///
   /// Nil if the file has none or can't be read, and for a dry run.

@@ -103,8 +103,11 @@ struct SeriesStepLoop: UsesEditContext {
 
   /// Reports if a step has succeeded, unless the user has interrupted it.
   private func reportEnd(of step: SeriesStep, _ outcome: EditOutcome) {
-    if case .rolledBack(let reasons) = outcome.result, observer.isInterruption(reasons) { return }
-    observer.ofPlans?.didEnd(step, succeeded: FileOutcome.single(outcome).isSuccess)
+    if case .rolledBack(let reasons) = outcome.result {
+      if !observer.isInterruption(reasons) { observer.ofPlans?.didRollBack(step) }
+    } else {
+      observer.ofPlans?.didEnd(step, succeeded: FileOutcome.single(outcome).isSuccess)
+    }
   }
 
   /// Returns the outcome of the last step if the cluster has lost quorum since; otherwise nil.
@@ -159,11 +162,15 @@ struct SeriesStepLoop: UsesEditContext {
   ///
   /// This can't be paused: as soon as the program ends, the guards undo the remaining steps.
   private func undoUnconfirmed(_ lastStep: EditOutcome, from position: Int) -> SeriesOutcome {
+    let cause = RollbackCause(
+      of: try? lastStep.entry.map(store.journal.entry), since: lastStep.state,
+      in: try? clusterState(), at: clock.now())
     var losses = LossWatch(since: lastStep.state)
     context.rollbackSettlingWait.run { losses.note($0) }
     let context = context.waiving(held.series.plan.checksWaivedIfUnconfirmed)
       .with(observer: ConfirmedObserver(base: observer, isInterruptible: false))
     var outcome = Self(context: context, held: held).run(from: position, .back)
+    outcome.rollbackCause = cause
     outcome.wasInterrupted = observer.interruption != nil && outcome.position == 0
     outcome.warnings += losses.warnings(at: try? clusterState(), in: lastStep.edit.live)
     switch outcome.ending {

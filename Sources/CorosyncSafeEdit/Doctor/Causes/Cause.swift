@@ -166,6 +166,12 @@ package struct Cause: Sendable, Hashable {
   /// True if the problem is that the move of a link is on record, and is not finished.
   var isOfRecordedMove = false
 
+  /// The unfinished work that is the problem; nil for other problems.
+  var work: UnfinishedWork?
+
+  /// True if the problem is that a node still waits to confirm what the others have rolled back.
+  var isOfMissedRollback = false
+
   /// True if a repair corrects the problem; that can be started on any node.
   var isRepairable: Bool { cure == .repair || cure == .byHandOr(.repair) }
 

@@ -31,6 +31,9 @@ struct MachineCheckInput {
   /// True if nothing can be planned until the nodes have ended a change by themselves.
   let awaitsGuards: Bool
 
+  /// True if those guards hold a rollback, which they may do for ever.
+  let isRollbackHeld: Bool
+
   /// True if nothing can be planned until `recover` has ended a change.
   let awaitsRecovery: Bool
 
@@ -87,6 +90,7 @@ struct MachineCheckInput {
     postponed = plan.postponed[machine.label] ?? []
     startsAnyDaemon = plan.machines.contains { $0.daemon == .start }
     awaitsGuards = plan.awaitedChange?.cause.cure == .wait
+    isRollbackHeld = survey.isRollbackHeld
     awaitsRecovery = plan.awaitedChange != nil && !awaitsGuards
     let isBlocked = plan.target == nil && !plan.obstacles.isEmpty
     isChoiceOpen = plan.question != nil || plan.incomplete != nil || isBlocked
@@ -135,6 +139,10 @@ struct MachineCheckInput {
 
   /// Returns the cause for a daemon that has ended; the advice is left out if a repair starts it.
   func ending(_ kind: Cause.Kind, _ message: String, advice: String? = nil) -> Cause {
+    // The repair waits for the guards, and they may be waiting for this very node.
+    if isRollbackHeld {
+      return Cause(kind: kind, message: message, commands: [state.systemctl(.start)])
+    }
     if awaitsGuards { return Cause(kind: kind, message: message, advice: Cause.waitForGuards) }
     let isStarted = steps.startsCorosync || isChoiceOpen
     guard let advice, !isStarted else { return .repairable(kind, message) }

@@ -26,17 +26,29 @@ enum UnfinishedChangeCheck: MachineCheck {
       // The journal is found through the file.
       return machine.state.file == nil ? .skipped : .sound
     }
-    return .problem(
-      .changeUnfinished, "change \(open.id) was left unfinished\(open.place)",
-      cure: .recover(on: machine.place(of: open.node)))
+    let work = UnfinishedWork(
+      kind: .change, state: .stopped,
+      description: "change \(open.id) was left unfinished\(open.place)")
+    return .found([cause(for: work, on: machine.place(of: open.node))])
+  }
+
+  /// Returns the cause for work whose record is on a machine.
+  private static func cause(for work: UnfinishedWork, on place: CommandPlace) -> Cause {
+    let advisor = UnfinishedWorkAdvisor(work)
+    switch work.state {
+    case .running, .rollingBack: return Cause(about: work, advice: advisor.clause, cure: .wait)
+    // Whether `recover` would work is for the choice of the next step to find out.
+    case .waiting, .held, .stopped:
+      return Cause(about: work, advice: advisor.hint, cure: .recover(on: place))
+    }
   }
 
   /// Returns the cause with another cure if `recover` can't work until a stopped corosync runs
   /// again.
   ///
-  /// `recover` needs the daemons of all members to tell how a step has ended.
+  /// `recover` and the guards need the daemons of all members to tell how a step has ended.
   private static func advisingStartFirst(_ cause: Cause, _ machine: MachineCheckInput) -> Cause {
-    guard case .recover = cause.cure else { return cause }
+    if cause.work?.state == .running || machine.isRollbackHeld { return cause }
     if machine.startsAnyDaemon { return .repairable(cause.kind, cause.message) }
     let stopped = machine.states.first { _, state in !state.isRunning && state.isMemberInJob }
     guard let (node, state) = stopped else { return cause }
@@ -60,31 +72,34 @@ enum UnfinishedChangeCheck: MachineCheck {
     let jobs = machine.states.compactMap { node, state in
       state.job.map { (node: node, job: $0, canResume: state.isRunning && state.isMemberInJob) }
     }
-    let runningJob = jobs.first { $0.job.process != nil }?.job
-    if let job = runningJob {
-      return Cause(
-        kind: .changeUnfinished, message: "\(job)", advice: "try again when it has finished",
-        cure: .wait)
+    let running = jobs.first { $0.job.process != nil }
+    guard let (node, job, _) = running ?? jobs.first(where: \.canResume) ?? jobs.first else {
+      return nil
     }
-    guard let (node, job, _) = jobs.first(where: \.canResume) ?? jobs.first else { return nil }
-    return Cause(
-      kind: .changeUnfinished, message: "\(job)", cure: .recover(on: machine.place(of: node)))
+    let holds = machine.states.compactMap { $0.state.diagnostics.value?.openChange?.holdReasons }
+    return cause(for: UnfinishedWork(job, holdReasons: holds.first), on: machine.place(of: node))
   }
 
   /// Returns the cause for a series of changes that is unfinished on one of the machines.
   private static func series(_ machine: MachineCheckInput) -> Cause? {
-    let all = machine.states.compactMap { node, state in
+    var all = machine.states.compactMap { node, state in
       state.diagnostics.value?.openSeries.map { (node: node, series: $0) }
     }
     // The machine that works on the series is preferred, and then the one on which it began.
-    guard
-      let (node, series) = all.first(where: \.series.isWorkedOn)
-        ?? all.first(where: \.series.isOwn) ?? all.first
-    else { return nil }
-    return Cause(
-      kind: .changeUnfinished, message: printable(series.description, asOneLine: true),
-      advice: series.isWorkedOn ? "try again when it has finished" : nil,
-      cure: series.isWorkedOn ? .wait : .recover(on: machine.place(of: node)))
+    all.prefer { $0.series.isOwn }
+    all.prefer { $0.series.state != .stopped }
+    guard let (node, series) = all.first else { return nil }
+    let work = UnfinishedWork(
+      kind: .series, state: series.state,
+      description: printable(series.description, asOneLine: true))
+    return cause(for: work, on: machine.place(of: node))
+  }
+}
+
+extension MachineDiagnostics.OpenSeries {
+  fileprivate var state: UnfinishedWork.State {
+    if isRollingBack == true { return .rollingBack }
+    return isWorkedOn ? .running : .stopped
   }
 }
 

@@ -129,6 +129,14 @@ struct AdvisedStep: Hashable, Sendable {
   var lines: [String] { [clause] + risks.map { "  \($0)" } }
 }
 
+extension AdvisedStep {
+  /// Creates the step for a way out of unfinished work; `suffix` follows its purpose.
+  init(_ way: WayOut, suffix: String = "") {
+    self = AdvisedStep(.recovery, way.plainCommand, purpose: way.lead + suffix)
+      .overriding(way.overrides)
+  }
+}
+
 extension AdvisedStep: Encodable {
   func encode(to encoder: any Encoder) throws {
     let json: JSONObject = ["command": line, "commandOn": node, "purpose": purpose, "risks": risks]

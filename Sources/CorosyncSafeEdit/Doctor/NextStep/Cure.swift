@@ -35,8 +35,8 @@ enum Cure: Sendable, Hashable {
   /// A running program will finish the change.
   case wait
 
-  /// The user decides about a change; to confirm it takes ssh to all members.
-  case confirmOrRollBack(canConfirm: Bool, on: CommandPlace)
+  /// The user confirms a change or rolls it back, in one of these ways.
+  case decide([WayOut], on: CommandPlace)
 
   /// The user runs `recover` on a machine; with nil, any node will do.
   case recover(on: CommandPlace?)

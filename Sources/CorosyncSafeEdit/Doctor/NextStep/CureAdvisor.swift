@@ -11,9 +11,8 @@ enum CureAdvisor {
     case .repair, .repairWithoutAbsentNodes, .move, .unloadedEdit: []
     case .byHandOr(let alternative): steps(for: alternative)
 
-    case .confirmOrRollBack(let canConfirm, let place):
-      confirmingOrRollingBack(canConfirm: canConfirm).map { $0.on(place) }
-    case .recover(let place): [AdvisedStep(.recovery, "corosync-edit recover").on(place)]
+    case .decide(let ways, let place): ways.map { AdvisedStep($0).on(place) }
+    case .recover(let place): [AdvisedStep(.recovery, WayOut(.resume).command).on(place)]
     case .startForRecovery(let start, let source, let place):
       [starting(with: start, fileFrom: source).on(place)]
 
@@ -53,12 +52,6 @@ enum CureAdvisor {
     case .cancelWaitForAll(let place): [cancellingWaitForAll.on(place)]
     case .lowerExpectedVotes(let forcing, let place): [step(for: forcing).on(place)]
     }
-  }
-
-  private static func confirmingOrRollingBack(canConfirm: Bool) -> [AdvisedStep] {
-    let confirm = AdvisedStep(.recovery, "corosync-edit confirm", purpose: "to keep the change")
-    let rollback = AdvisedStep(.recovery, "corosync-edit rollback", purpose: "to roll it back now")
-    return canConfirm ? [confirm, rollback] : [rollback]
   }
 
   // MARK: Files

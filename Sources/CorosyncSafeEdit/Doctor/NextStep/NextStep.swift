@@ -32,6 +32,9 @@ package struct NextStep: Sendable {
   /// The removal of the machines that don't answer, if they are lost; it follows the ``lastResort``.
   var removal: AdvisedStep?
 
+  /// True if running programs will end all faults, so that nothing has to be fixed by hand.
+  var needsOnlyTime = false
+
   var steps: [AdvisedStep] {
     switch action {
     case .nothing, .byHand: []
@@ -66,7 +69,7 @@ package struct NextStep: Sendable {
 
   private var linesOfAction: [String] {
     let doctor = ShellCommandPrefix.here.line("corosync-edit doctor")
-    let byHand = "fix the causes above, then run: \(doctor)"
+    let byHand = "\(needsOnlyTime ? "wait a minute" : "fix the causes above"), then run: \(doctor)"
     var offers = steps.map(\.lines)
     switch action {
     case .nothing: return []

@@ -22,15 +22,21 @@ extension NextStepChooser {
     if unfinished.contains(where: \.isOfRecordedMove) {
       return isNetworkBroken ? .heldBack() : usual
     }
-    guard case .recover(let place) = cause.cure else { return usual }
+    // The better way out of a hold is to fix the fault that causes it.
+    if cause.work?.holdReasons != nil, case .decide = cause.cure {
+      return .replaceable([], by: cause.steps.map { $0.seen(from: desk) }, solving: unfinished)
+    }
+    guard case .recover(let place) = cause.cure, let work = cause.work else { return usual }
     guard let forecast, isForecastValid(for: place) else {
       return hasUnfinishedSteps && hasOutage ? .heldBack() : usual
     }
-    if isPossible(forecast.onward), forecast.onward.overrides.isEmpty { return usual }
+    let ways = openWays(outOf: work, forecast)
+    let isUsualWayOpen = ways.contains { $0.action != .undoSteps && $0.overrides.isEmpty }
+    if isUsualWayOpen { return usual }
 
     // The listed faults say more about an outage than the refusal does.
     let obstacles = hasOutage ? [] : forecast.onward.obstacles.map(withoutHintToDoctor)
-    let steps = alternatives(in: forecast)
+    let steps = alternatives(among: ways, forecast)
     return steps.isEmpty
       ? .heldBack(obstacles) : .replaceable(obstacles, by: steps, solving: unfinished)
   }
@@ -42,35 +48,30 @@ extension NextStepChooser {
 
   private var isQuorateHere: Bool { desk.flatMap { survey[$0] }?.isQuorate ?? false }
 
-  private func isPossible(_ verdict: RecoveryForecast.Verdict) -> Bool {
-    if verdict.needsNetwork, isNetworkBroken { return false }
-    return verdict.obstacles.isEmpty
+  /// Returns the ways to continue and to roll back that would work now.
+  private func openWays(outOf work: UnfinishedWork, _ forecast: RecoveryForecast) -> [WayOut] {
+    var advisor = UnfinishedWorkAdvisor(work, forecast: forecast)
+    advisor.isNetworkBroken = isNetworkBroken
+    // The report shows offline nodes and dead links, but not a file that nobody has checked.
+    if !hasOutage, isQuorateHere {
+      advisor.explainedChecks = Set([Preflight.Check.members, .links].map(\.rawValue))
+    }
+    return advisor.ways.filter { $0.condition == nil && $0.action != .keep }
   }
 
   /// Returns the commands that would work although a plain `recover` would not.
-  private func alternatives(in forecast: RecoveryForecast) -> [AdvisedStep] {
-    guard let back = forecast.back else { return [] }
-    let onward = AdvisedStep(.recovery, "corosync-edit recover", purpose: "to continue anyway")
-    let rollback = AdvisedStep(
-      .recovery, "corosync-edit recover --back", purpose: "to roll back instead")
-    let steps = [accepted(onward, by: forecast.onward), accepted(rollback, by: back)]
-      .compactMap(\.self)
+  private func alternatives(among ways: [WayOut], _ forecast: RecoveryForecast) -> [AdvisedStep] {
+    let hasSteps = forecast.back != nil
+    guard hasSteps else { return [] }
+    let steps = ways.map { way in
+      var way = way
+      way.overrides = way.overrides.map(withoutHintToDoctor)
+      let step = AdvisedStep(way, suffix: way.action == .undoSteps ? " instead" : " anyway")
+      return way.overrides.isEmpty ? step : step.leavingBehind(deadNodes)
+    }
     // If dead nodes never return, one way out must remain.
     guard steps.isEmpty, !hasOutage, !deadNodes.isEmpty, forecast.canKeep else { return steps }
-    let keep = AdvisedStep(
-      .recovery, "corosync-edit recover --keep", purpose: "to keep the current state")
-    return [keep.leavingBehind(deadNodes)]
-  }
-
-  /// Returns a step with the `--force` that it needs; nil if it can't be advised.
-  private func accepted(_ step: AdvisedStep, by verdict: RecoveryForecast.Verdict) -> AdvisedStep? {
-    guard isPossible(verdict) else { return nil }
-    if verdict.overrides.isEmpty { return step }
-    // Forcing quorum is no next step, and neither is loading a file that nobody has checked.
-    let allowed = [Preflight.Check.members, .links].map(\.rawValue)
-    guard !hasOutage, isQuorateHere, verdict.overrides.allSatisfy({ allowed.contains($0.id) })
-    else { return nil }
-    return step.overriding(verdict.overrides.map(withoutHintToDoctor)).leavingBehind(deadNodes)
+    return [AdvisedStep(WayOut(.keep)).leavingBehind(deadNodes)]
   }
 
   /// A refused `recover` points to `doctor`, which must not point to itself.

@@ -56,7 +56,8 @@ struct NextStepChooser {
       }
     }
     let action = NextStep.Action.byHand(obstacles: obstacles.map(withoutHintToRepair))
-    return addingStepsForLoss(to: NextStep(action: action))
+    let needsOnlyTime = faults.allSatisfy { $0.cause.cure == .wait }
+    return addingStepsForLoss(to: NextStep(action: action, needsOnlyTime: needsOnlyTime))
   }
 
   /// A refused move may point to a repair, which is not advised unless it is the next step.

@@ -17,36 +17,13 @@ extension Survey {
       case .unconfirmed where machine.isQuorate:
         cause = Cause(
           kind: .changeUnfinished, message: "a change was neither confirmed nor rolled back",
-          cure: .recover(on: machine.place))
+          cure: .recover(on: machine.place), work: UnfinishedWork(.change, .stopped))
       // Without quorum, an unconfirmed change is no reason to wait.
       case .unconfirmed, .stalled, nil: continue
       }
       return DoctorReport.Finding(node: machine.label, cause: cause)
     }
     return nil
-  }
-
-  /// Returns the cause if a change is waiting for confirmation; `here` is the preferred machine.
-  func awaitedConfirmation(here: String?) -> Cause? {
-    // A change that belongs to a job is confirmed by that job, and not by the user.
-    if possibleNodes.contains(where: { $0.state.job != nil }) { return nil }
-    var running = machines.filter(\.runsOwnCluster)
-    running.prefer { $0.isQuorate }
-    var waiting = running.filter { $0.diagnostics?.openChange != nil }
-    // If the versions differ or a deadline has passed, the change may be rolled back already; a
-    // node that has missed the rollback would still report it as waiting.
-    let runSameVersion = Set(running.map(\.runningVersion)).count == 1
-    guard runSameVersion, waiting.allSatisfy(\.hasTimeToConfirm) else { return nil }
-    waiting.prefer { $0.label == here }
-    guard let machine = waiting.first,
-      let change = machine.diagnostics?.openChange, let seconds = change.secondsToConfirm
-    else { return nil }
-    let canConfirm = partition(of: machine).unreachedMembers.isEmpty
-    return Cause(
-      kind: .changeUnfinished,
-      message:
-        "change \(escaped(change.id)) will be rolled back in \(seconds) s unless you confirm it",
-      cure: .confirmOrRollBack(canConfirm: canConfirm, on: machine.place))
   }
 
   /// Returns a member without ssh if only that could tell the right file or key; nil otherwise.
@@ -105,13 +82,5 @@ extension Survey {
           "it may run config_version \(version), which no reachable node has: \(node.failure)",
         advice: node.solution)
     }
-  }
-}
-
-extension SurveyedMachine {
-  /// True if its open change is waiting for confirmation, and the deadline has not passed.
-  fileprivate var hasTimeToConfirm: Bool {
-    guard let seconds = diagnostics?.openChange?.secondsToConfirm else { return false }
-    return seconds > 0
   }
 }

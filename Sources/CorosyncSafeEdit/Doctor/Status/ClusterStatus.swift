@@ -39,14 +39,17 @@ package struct ClusterStatus {
   /// The reason not to restart corosync with the file, as one clause; nil if none is known.
   package private(set) var restartWarning: String?
 
+  private let unfinishedWork: UnfinishedWork?
+
   /// Collects the status with the editor of the cluster's file.
   ///
   /// `asksMembers` asks the other members for their states. `investigates` looks for the reason
   /// why no corosync runs here, and for the members that need a restart like this one.
   package init(
     of cluster: FileWithClusterState, by editor: SafeEditor, workloads: () -> Workloads,
-    asksMembers: Bool, investigates: Bool
+    unfinishedWork: UnfinishedWork? = nil, asksMembers: Bool, investigates: Bool
   ) throws(SafeEditError) {
+    self.unfinishedWork = unfinishedWork
     self.cluster = cluster
     running = cluster.state.map { RunningCluster($0, cluster.configuration) }
     removedNames = editor.removedNames(in: cluster)
@@ -134,6 +137,7 @@ package struct ClusterStatus {
       "nodes": nodes, "taskBeforeUpgrade": cluster.configuration.taskBeforeUpgrade,
       "problems": joinCheck?.problems, "commands": joinCheck?.commands,
       "restartNeeded": restartNeeded, "workloads": workloads,
+      "unfinished": unfinishedWork.map { UnfinishedWorkAdvisor($0).json },
     ]
   }
 }

@@ -5,8 +5,8 @@ import SystemPackage
 extension SafeEditor {
   /// Checks that the cluster runs the file, and that all members have the same file.
   ///
-  /// No job may be unfinished, and no change in several steps may have stopped partway. On Proxmox
-  /// VE, the pmxcfs of each member must be in the cluster, too.
+  /// No job may be unfinished, no change in several steps may have stopped partway, and no rollback
+  /// may be held. On Proxmox VE, the pmxcfs of each member must be in the cluster, too.
   ///
   /// The other nodes are asked only if ``EditOptions/reach`` is set. Throws ``NoClusterError`` if no
   /// running corosync uses the file, and ``SafeEditError`` if the file or the daemon can't be read.
@@ -16,9 +16,15 @@ extension SafeEditor {
     let links = linksBetweenOthers(in: report)
     report.problems += links.problems
     report.linksNotChecked = links.unchecked
+    report.unfinishedWork = try unfinishedWork()
     // A series that is a step of a job is covered by that job.
     let hasUnfinishedJob = report.problems.contains { $0.kind == .unfinishedJob }
     if hasUnfinishedJob { return report }
+    if let work = report.unfinishedWork, work.holdReasons != nil || work.state == .rollingBack {
+      report.problems.insert(
+        VerifyReport.Problem(kind: .unfinishedJob, description: "\(work)"), at: 0)
+      return report
+    }
     let series = try stoppedSeries(
       others: report.others, areAllAsked: report.notAsked.isEmpty, at: clock.now())
     if let series { report.problems.insert(series, at: 0) }
@@ -26,7 +32,9 @@ extension SafeEditor {
   }
 
   /// Checks the file and corosync on all members, but nothing that runs on top of them.
-  func verifyCorosync() throws -> VerifyReport {
+  ///
+  /// Without `explainsAbsences`, no time is spent on the machines of offline nodes.
+  func verifyCorosync(explainsAbsences: Bool = true) throws -> VerifyReport {
     typealias Problem = VerifyReport.Problem
     guard let running = try runningProof() else { throw NoClusterError(joinCheck: try joinCheck()) }
     let copies = copyFaults(in: running)
@@ -42,7 +50,7 @@ extension SafeEditor {
     if let job = try unfinishedJob() {
       problems.append(Problem(kind: .unfinishedJob, description: job.description))
     }
-    problems += absences(in: running)
+    problems += absences(in: running, askingMachines: explainsAbsences)
     // The messages begin with one for each offline node, which the absences replace.
     let ofRunningState = ownMessages.dropFirst(running.away.count)
     problems += ofRunningState.map { Problem(kind: .runningState, description: $0) }
@@ -86,9 +94,9 @@ extension SafeEditor {
   }
 
   /// Returns a problem for each node that is offline, with the reasons if its machine can be asked.
-  private func absences(in running: RunningProof) -> [VerifyReport.Problem] {
+  private func absences(in running: RunningProof, askingMachines: Bool) -> [VerifyReport.Problem] {
     let nodes = running.configuration.nodes(awayFrom: running.state)
-    let reach = nodes.isEmpty ? nil : options.reach
+    let reach = askingMachines && !nodes.isEmpty ? options.reach : nil
     // The nodes are reported as offline even if no reason can be found.
     let diagnosis = reach.flatMap {
       try? Diagnosis(atAGlanceBy: $0, state: store.journal.directory.path)

@@ -17,7 +17,8 @@ public struct VerifyReport: Sendable, Encodable {
       case runningState
       /// A node has another file or key file.
       case otherFile
-      /// A job has begun and has not ended, or a change in several steps has stopped partway.
+      /// A job has begun and has not ended, a change in several steps has stopped partway, or the
+      /// rollback of an unconfirmed change is held.
       case unfinishedJob
     }
 
@@ -65,6 +66,9 @@ public struct VerifyReport: Sendable, Encodable {
 
   /// The members between which the links could not be checked.
   package internal(set) var linksNotChecked: [String] = []
+
+  /// The work that has begun on this node, and has not ended; nil if there is none.
+  var unfinishedWork: UnfinishedWork?
 
   /// True if there are no ``problems``.
   public var isVerified: Bool { problems.isEmpty }
@@ -121,6 +125,7 @@ public struct VerifyReport: Sendable, Encodable {
       "failures": problems.map(\.description), "notAsked": notAsked.map(\.label),
       "restartNeeded": restartNeeded,
       "linksNotChecked": linksNotChecked,
+      "unfinished": unfinishedWork.map { UnfinishedWorkAdvisor($0).json },
       "members": running.state.members.map { MemberJSON($0, in: running.configuration) },
     ]
     try json.encode(to: encoder)

@@ -19,7 +19,7 @@ extension MachineDiagnostics {
   }
 
   mutating func readRecords(of live: StoreAndDaemon) {
-    openChange = read(for: UnfinishedChangeCheck.self) { try Self.openChange(in: live.store) }
+    openChange = read(for: UnfinishedChangeCheck.self) { try Self.openChange(of: live) }
     openSeries = read(for: UnfinishedChangeCheck.self) { try Self.openSeries(of: live) }
     unreadableRecords = Self.unreadableRecords(in: live.store)
   }
@@ -35,29 +35,31 @@ extension MachineDiagnostics {
     }
   }
 
-  private static func openChange(in store: ConfigurationStore) throws -> OpenChange? {
+  private static func openChange(of live: StoreAndDaemon) throws -> OpenChange? {
+    let store = live.store
     guard let entry = try store.openEntries().first else { return nil }
-    let isHeld = try store.journal.isHeldOrTakenOver(entry, clock: store.clock)
+    let isWorkedOn = try store.journal.isHeldOrTakenOver(entry, clock: store.clock)
+    let now = store.clock.now()
+    let work = entry.awaitsConfirmation(at: now) ? reader(of: live).unconfirmedWork(entry) : nil
     return OpenChange(
-      id: entry.id.description, isWorkedOn: isHeld,
-      secondsToConfirm: entry.secondsToConfirm(at: store.clock.now()))
+      id: entry.id.description, isWorkedOn: isWorkedOn,
+      secondsToConfirm: entry.secondsToConfirm(at: now), holdReasons: work?.holdReasons,
+      decisions: work?.decisions,
+      rollbackVersion: entry.change.wayBackVersion.flatMap { UInt64($0) })
   }
 
   private static func openSeries(of live: StoreAndDaemon) throws -> OpenSeries? {
     if try live.store.journal.openSeries(of: live.store.file.realPath).isEmpty { return nil }
+    guard let work = try reader(of: live).unfinishedSeries() else { return nil }
+    let isOwn = work.otherNode == nil
+    return OpenSeries(
+      description: work.description, isWorkedOn: isOwn && work.state == .running, isOwn: isOwn,
+      isRollingBack: work.state == .rollingBack ? true : nil)
+  }
+
+  private static func reader(of live: StoreAndDaemon) -> SafeEditor {
     var options = EditOptions()
     options.isDryRun = true
-    do throws(SafeEditError) {
-      try live.editor(options).refuseDuringSeries()
-      return nil
-    } catch {
-      return switch error {
-      case .unfinishedSeries: OpenSeries(description: error.seriesProgress)
-      case .seriesElsewhere: OpenSeries(description: error.seriesProgress, isOwn: false)
-      case .seriesBusy(let series):
-        OpenSeries(description: "\"\(series.plan.purpose)\" is in progress", isWorkedOn: true)
-      default: throw error
-      }
-    }
+    return live.editor(options)
   }
 }

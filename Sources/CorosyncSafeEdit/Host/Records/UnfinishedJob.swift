@@ -23,24 +23,6 @@ public struct UnfinishedJob: Codable, Hashable, Sendable, CustomStringConvertibl
 
   /// True if the job may still be undone.
   let canBeUndone: Bool
-
-  /// The objection to other changes.
-  package var objection: Objection { objection(on: nil) }
-
-  /// Returns the objection to other changes; `machine` has the record, and is nil for this one.
-  func objection(on machine: CommandPlace?) -> Objection {
-    func way(_ verb: String, _ command: ShellCommand) -> String {
-      machine.map { "to \(verb) it, \($0.advice(toRun: command))" }
-        ?? "\(verb) it: \(here: command)"
-    }
-    var ways = way("finish", "corosync-edit recover")
-    if canBeUndone { ways += "; or \(way("undo", "corosync-edit recover --back"))" }
-    return Objection(
-      id: Self.objectionID, message: description,
-      advice: process != nil ? "wait for it to finish" : "unless it is still running, \(ways)")
-  }
-
-  package static let objectionID = "job-unfinished"
 }
 
 extension UnfinishedJob {

@@ -257,7 +257,7 @@ extension Diagnosis {
   /// The faults and notes; only the change that the repair has to wait for, if there is one.
   fileprivate var repairFindings: [Finding] {
     guard var change = plan.awaitedChange else { return faults() }
-    if let request = survey.awaitedConfirmation(here: named) { change.cause = request }
+    if let request = survey.awaitedDecision(here: named) { change.cause = request }
     return [change]
   }
 

@@ -93,3 +93,17 @@ extension JobOutcome: Encodable {
     try json.encode(to: encoder)
   }
 }
+
+extension JobOutcome {
+  /// The lines that say what to do next; empty unless the job was left unfinished.
+  package var advice: [String] {
+    guard result == .uncertain else { return [] }
+    if isRepair { return WayOut(.repeatRepair, if: .causeIsFixed).lines }
+    var work = UnfinishedWork(.job, .stopped)
+    work.isPastReturn = isPastReturn
+    var advisor = UnfinishedWorkAdvisor(work)
+    advisor.failure = .step
+    advisor.place = place
+    return advisor.lines
+  }
+}

@@ -224,7 +224,9 @@ package struct PreparedJob: PreparedWork {
   private func canChangeFile(without names: [String]) -> Bool {
     let changesFile = (job.steps + job.finalSteps).contains { !$0.reloadedContents.isEmpty }
     guard changesFile, let joined = try? context.cluster().state.joinedIDs else { return true }
-    return !context.members.contains { member in
+    // A new node is a member like the others, unless the guards will remove it by themselves.
+    let mustUndoFile = context.mayHaveChangedFile && unconfirmedChange.isEmpty
+    return !(mustUndoFile ? context.machines : context.members).contains { member in
       names.contains(member.name) && joined.contains(NodeID(rawValue: member.id))
     }
   }
@@ -245,10 +247,10 @@ package struct PreparedJob: PreparedWork {
     // return: that machine may be the only one which knows that the job has passed it.
     let lacksOnlyOutsiders = needed.allSatisfy { !$0.machine.isMember }
     let hasPointOfNoReturn = !job.finalSteps.isEmpty
-    if direction == .back, lacksOnlyOutsiders, !hasPointOfNoReturn { return }
     guard canChangeFile(without: needed.map(\.machine.name)) else {
       throw StepFailure(needed.map(\.reason))
     }
+    if direction == .back, lacksOnlyOutsiders, !hasPointOfNoReturn { return }
     let alternative =
       if record.isPastReturn {
         "close the job: \(here: "corosync-edit recover --keep")"
@@ -369,7 +371,7 @@ package struct PreparedJob: PreparedWork {
       Objection(
         message:
           "the members will roll back change \(entry.id) within minutes unless it is confirmed",
-        advice: "to keep it: \(here: "corosync-edit confirm")")
+        advice: WayOut(.confirm).clause)
     ]
   }
 

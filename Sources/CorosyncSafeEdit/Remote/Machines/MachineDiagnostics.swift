@@ -40,6 +40,15 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
 
     /// The time until it is rolled back; nil unless it is waiting for confirmation.
     var secondsToConfirm: Int?
+
+    /// The reasons why its rollback is held; nil if it is not.
+    var holdReasons: [String]?
+
+    /// Nil unless it is waiting for confirmation.
+    var decisions: DecisionForecast?
+
+    /// The `config_version` of its rollback file; nil for a change of one node.
+    var rollbackVersion: UInt64?
   }
 
   /// A series of changes, such as the move of a link, that is not finished.
@@ -52,6 +61,9 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
 
     /// True if the series was begun on this machine.
     var isOwn = true
+
+    /// True if it was not confirmed, and the nodes are rolling it back; otherwise nil.
+    var isRollingBack: Bool?
   }
 
   /// The time of the machine's clock, in seconds since 1970.

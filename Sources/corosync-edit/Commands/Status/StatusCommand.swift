@@ -53,8 +53,9 @@ struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
     var warnings: [String] = []
     do {
       let target = try TargetFile(input.filesForReading, console)
-      warnings = try target.warnings()
-      return Screen(report: try report(on: target), warnings: warnings)
+      let work = try target.dryRunEditor().unfinishedWork()
+      warnings = target.warnings(about: work)
+      return Screen(report: try report(on: target, with: work), warnings: warnings)
     } catch {
       // /etc/pve may have stopped answering in the meantime.
       if isBlockedByPmxcfs { return try screenOfLocalCopy() }
@@ -73,10 +74,13 @@ struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
     return Screen(report: try report(on: target, usesSSH: false), warnings: warnings)
   }
 
-  private func report(on target: TargetFile, usesSSH: Bool = true) throws -> [ColoredLine] {
+  private func report(on target: TargetFile, with work: UnfinishedWork? = nil, usesSSH: Bool = true)
+    throws -> [ColoredLine]
+  {
     let status = try ClusterStatus(
       of: target.view(), by: target.dryRunEditor(reaching: usesSSH ? nodes : nil),
-      workloads: Invocation.machine.workloads, asksMembers: all && usesSSH, investigates: !watch)
+      workloads: Invocation.machine.workloads, unfinishedWork: work, asksMembers: all && usesSSH,
+      investigates: !watch)
     console.note(status.joinCheck?.notAsked.notCheckedLines ?? [])
     let copies = UnfinishedEditCopy.all(in: target)
     guard console.format == .json else {

@@ -64,7 +64,7 @@ struct VerifyCommand: ReadOnlyCommand {
   private func steps(for report: VerifyReport) -> [String] {
     guard report.mayHaveUnloadedEdits else { return report.steps }
     // The report stands without this advice, so a failure to find it is no error.
-    let editor = try? TargetFile(reading: input, console).dryRunEditor(reaching: nodes)
+    let editor = try? TargetFile(input.filesForReading, console).dryRunEditor(reaching: nodes)
     let edits = (try? editor?.unloadedEdits()) ?? []
     if edits.isEmpty { return report.steps }
     // The advice about the edits replaces the usual steps, but offline nodes still need those.
