@@ -71,7 +71,7 @@ struct JobUndoCheck {
     let names = list(offline.map { escaped($0.label) })
     let needed =
       switch voter {
-      case .device: "corosync-qdevice"
+      case .device: SystemService.device.name
       case .newcomers: list(context.outsiders.map { escaped($0.name) })
       }
     throw StepFailure(
