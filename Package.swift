@@ -7,7 +7,9 @@ let package = Package(
   products: [
     .library(
       name: "CorosyncConf",
-      targets: ["CorosyncConf", "CorosyncDrawing", "CorosyncLint", "CorosyncReport"]),
+      targets: [
+        "CorosyncConf", "CorosyncDrawing", "CorosyncLint", "CorosyncReport", "CorosyncStore",
+      ]),
     .library(
       name: "CorosyncSafeEdit",
       targets: ["CorosyncConf", "CorosyncRuntime", "CorosyncSafeEdit", "CorosyncStore"]),
@@ -63,7 +65,10 @@ let package = Package(
     .systemLibrary(name: "CCorosyncConf"),
     .target(
       name: "CorosyncConfExports",
-      dependencies: ["CCorosyncConf", "COldGlibc", "CorosyncConf", "CorosyncReport"]),
+      dependencies: [
+        "CCorosyncConf", "COldGlibc", "CorosyncConf", "CorosyncReport", "CorosyncStore",
+        .product(name: "SystemPackage", package: "swift-system"),
+      ]),
     .testTarget(
       name: "SharedLibraryTests", dependencies: ["TestSupport", "corosync-edit"],
       exclude: ["Programs"]),
@@ -245,7 +250,7 @@ let package = Package(
       path: "Tests/Helpers/AsyncCallers"),
     // A program that makes one asynchronous call.
     .executableTarget(
-      name: "async-call", dependencies: ["CorosyncSafeEdit", "CorosyncStore"],
+      name: "async-call", dependencies: ["CorosyncConf", "CorosyncSafeEdit", "CorosyncStore"],
       path: "Tests/Helpers/AsyncCall"),
 
     // MARK: For the tests

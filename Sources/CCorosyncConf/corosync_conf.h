@@ -3,8 +3,9 @@
  *
  *   cc program.c $(pkg-config --cflags --libs corosync-conf)
  *
- * The library works on bytes. It opens no file, resolves no name of a host or a user, and does not talk
- * to corosync. To change a running cluster, run corosync-edit with --format json.
+ * The library works on bytes. Only corosync_conf_save opens a file. It resolves no name of a host or a
+ * user, and does not talk to corosync. To change a running cluster, run corosync-edit with
+ * --format json.
  *
  * Errors
  *   A function that can fail returns a status. Unless that is COROSYNC_CONF_OK, no document has changed,
@@ -65,7 +66,9 @@ typedef enum corosync_conf_status {
   /* The document does not have the key. */
   COROSYNC_CONF_NOT_FOUND = 3,
   /* A change would add a mistake, a path matches several sections, or corosync can't read the text. */
-  COROSYNC_CONF_REFUSED = 4
+  COROSYNC_CONF_REFUSED = 4,
+  /* A file could not be read or written. */
+  COROSYNC_CONF_FILE_ERROR = 5
 } corosync_conf_status;
 
 /*
@@ -108,6 +111,16 @@ void corosync_conf_free(corosync_conf_document *document);
  */
 corosync_conf_status corosync_conf_print(const corosync_conf_document *document, char **bytes,
                                          size_t *length, corosync_conf_error **error);
+
+/*
+ * Writes the content to a file that no running corosync uses, so that nobody ever sees half of it.
+ *
+ * An existing file is replaced atomically, and keeps its owner, mode, ACL and label; symbolic links are
+ * followed, and a file with several hard links is refused. A new file gets the mode 0644, or 0600 if
+ * the content has a secret. After COROSYNC_CONF_FILE_ERROR, the message says if the file was written.
+ */
+corosync_conf_status corosync_conf_save(const corosync_conf_document *document, const char *file,
+                                        corosync_conf_error **error);
 
 /*
  * Returns the value that corosync uses for a key, as it is written in the file.

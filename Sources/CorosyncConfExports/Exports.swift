@@ -45,6 +45,16 @@ public func corosync_conf_print(
 }
 
 @c @implementation
+public func corosync_conf_save(
+  _ document: OpaquePointer?, _ file: UnsafePointer<CChar>?,
+  _ error: UnsafeMutablePointer<OpaquePointer?>?
+) -> corosync_conf_status {
+  reporting(to: error) {
+    try Argument.document(document).content.save(to: Argument.text(file, "file name"))
+  }
+}
+
+@c @implementation
 public func corosync_conf_get(
   _ document: OpaquePointer?, _ path: UnsafePointer<CChar>?,
   _ value: UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>?,

@@ -4,9 +4,9 @@
     document = Document(path)
     document.add_link(network="10.20.20.0/24", priority=20)
     document["totem.token"] = 5000
-    path.write_bytes(bytes(document))
+    document.save(path)
 
-The module works on bytes. To change a running cluster, run corosync-edit with --format json.
+To change a running cluster, run corosync-edit with --format json.
 """
 
 from ._cluster import Device, Link, Node

@@ -8,7 +8,7 @@ import warnings
 from ctypes import c_bool, c_char_p, c_void_p
 from ipaddress import IPv4Address, IPv6Address
 from itertools import islice
-from os import PathLike
+from os import PathLike, fspath
 from typing import Any, Iterable, Iterator, Mapping, Sequence, TypeVar, overload
 
 from . import _library
@@ -260,6 +260,14 @@ class Document(_Operations):
         with naming_parameters(places_of_options()):
             _library.call(_library.apply, self._handle, text, options, changed)
         return changed.value
+
+    def save(self, path: str | PathLike[str]) -> None:
+        """Writes the content to a file that no running corosync uses; can raise OSError.
+
+        An existing file is replaced atomically, and keeps its owner, mode, ACL and label. A new one
+        gets the mode 0644, or 0600 if the content has a secret.
+        """
+        _library.call(_library.save, self._handle, _library.string(fspath(path), "file name"))
 
     def show(self) -> dict[str, Any]:
         """All keys and the values in effect, as "corosync-edit show --format json" prints them."""

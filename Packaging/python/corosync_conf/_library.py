@@ -13,6 +13,7 @@ from ._findings import decode_findings
 
 _SONAME = "libcorosync-conf.so.1"
 _ERRORS = {1: InvalidArgumentError, 2: TooLargeError, 3: NotFoundError, 4: RefusedError}
+_FILE_ERROR = 5
 
 
 def _load() -> ctypes.CDLL:
@@ -41,6 +42,7 @@ parse = _function("parse", c_int, c_char_p, c_size_t, c_char_p, _Result, _Result
 create = _function("create", c_int, c_char_p, c_char_p, _Result, _Result)
 free = _function("free", None, c_void_p)
 print_ = _function("print", c_int, c_void_p, _Result, _Length, _Result)
+save = _function("save", c_int, c_void_p, c_char_p, _Result)
 get = _function("get", c_int, c_void_p, c_char_p, _Result, _Length, _Result)
 change = _function("change", c_int, c_void_p, _Strings, _Strings, c_size_t, POINTER(c_bool), _Result)
 apply = _function("apply", c_int, c_void_p, c_char_p, c_char_p, POINTER(c_bool), _Result)
@@ -68,6 +70,8 @@ def call(function: Callable[..., int], *arguments: object) -> None:
         findings = decode_findings(_error_findings(error))
     finally:
         _error_free(error)
+    if status == _FILE_ERROR:
+        raise OSError(message)
     raise _ERRORS.get(status, Error)(message, findings)
 
 

@@ -34,6 +34,9 @@ static void pass_null(void) {
   FAILS(INVALID, corosync_conf_parse("", 0, NULL, NULL, &error));
   FAILS(INVALID, corosync_conf_print(NULL, &text, NULL, &error));
   FAILS(INVALID, corosync_conf_print(document, NULL, NULL, &error));
+  FAILS(INVALID, corosync_conf_save(NULL, "/dev/null/corosync.conf", &error));
+  FAILS(INVALID, corosync_conf_save(document, NULL, &error));
+  FAILS(FILE_ERROR, corosync_conf_save(document, "/dev/null/corosync.conf", &error));
   FAILS(INVALID, corosync_conf_get(NULL, "totem.token", &text, NULL, &error));
   FAILS(INVALID, corosync_conf_get(document, NULL, &text, NULL, &error));
   FAILS(INVALID, corosync_conf_get(document, "totem.token", NULL, NULL, &error));

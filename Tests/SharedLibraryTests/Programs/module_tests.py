@@ -2,8 +2,10 @@
 
 import copy
 import dataclasses
+import os
 import pickle
 import sys
+import tempfile
 import unittest
 import warnings
 from pathlib import Path
@@ -22,6 +24,43 @@ from corosync_conf import (
 EXAMPLE_PATH = Path(sys.argv.pop(1))
 EXAMPLE = EXAMPLE_PATH.read_bytes()
 SECRET = "Zq8Xw3Kp9Lm2Vb7Rt5Yh"
+
+
+class SaveTests(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.addCleanup(os.umask, os.umask(0o022))
+        self.path = Path(folder.name, "corosync.conf")
+
+    def test_the_sample_replaces_a_private_file_at_once(self):
+        page = (EXAMPLE_PATH.parents[1] / "Documentation/python.md").read_text()
+        sample = page.split("```python\n")[1].split("```")[0]
+        self.path.write_bytes(EXAMPLE)
+        self.path.chmod(0o600)
+        if os.geteuid() == 0:
+            os.chown(self.path, 1000, 1000)
+        before = self.path.stat()
+        with self.path.open("rb") as reader:
+            code = sample.replace('"corosync.conf"', repr(str(self.path)))
+            exec(code, {"print": lambda *_: None})  # noqa: S102 - the code is from our page
+            self.assertEqual(reader.read(), EXAMPLE)
+        after = self.path.stat()
+        self.assertEqual((after.st_mode, after.st_uid), (before.st_mode, before.st_uid))
+        self.assertEqual(Document(self.path)["totem.token"], "5000")
+        self.assertEqual(os.listdir(self.path.parent), [self.path.name])
+
+    def test_a_new_file_is_private_if_it_has_a_secret(self):
+        for content, mode in (EXAMPLE, 0o644), (f"totem {{\n  key: {SECRET}\n}}\n".encode(), 0o600):
+            Document(content).save(str(self.path))
+            self.assertEqual((self.path.read_bytes(), self.path.stat().st_mode & 0o777), (content, mode))
+            self.path.unlink()
+
+    def test_a_failure_is_an_os_error(self):
+        for path in self.path / "missing", self.path.parent, "", "/":
+            with self.assertRaises(OSError):
+                Document(EXAMPLE).save(path)
+        self.assertEqual(os.listdir(self.path.parent), [])
 
 
 class DocumentTests(unittest.TestCase):
