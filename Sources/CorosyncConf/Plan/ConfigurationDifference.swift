@@ -5,7 +5,7 @@
 /// not looked up has its name in place of its id: `uidgid.config.gid.haclient`.
 public struct ConfigurationDifference: Sendable {
   /// A key whose value changes.
-  public struct Change: Sendable, Hashable {
+  public struct Change: Sendable, Hashable, CustomStringConvertible {
     /// The path of the key as people write it: `nodelist.node[nodeid=2].ring0_addr`.
     public let name: String
 
@@ -36,6 +36,9 @@ public struct ConfigurationDifference: Sendable {
         secrets.hides($0.stringBytes ?? [], ofKey: key.description)
       }
     }
+
+    /// The change in one line, without secrets: `totem.token: unset -> 5000`.
+    public var description: String { PlanText.text(of: self) }
 
     /// True if `value`, which is ``old`` or ``new``, is a secret and must not be shown.
     package func hides(_ value: CmapValue) -> Bool { secretValues.contains(value) }

@@ -37,7 +37,21 @@ public struct ChangeOutcome: Sendable {
   /// True if unloaded edits were replaced with the running file, before a stop of all nodes.
   package internal(set) var hasRestoredFiles = false
 
+  /// True if the change is in effect, but is final only after ``SafeEditor/decide(_:)`` confirms it.
+  ///
+  /// That is so with ``EditOptions/confirmWithin``, unless the change takes steps: it then waits
+  /// inside the call. It is also so after a failure, if ``EditOutcome/isRollbackHeld``.
+  public var awaitsConfirmation: Bool {
+    switch file {
+    case .single(let outcome): if case .unconfirmed = outcome.result { true } else { false }
+    case .series(let outcome): outcome.failedStep?.isRollbackHeld == true
+    case nil: false
+    }
+  }
+
   /// True if all that was requested is done, or if a dry run has passed.
+  ///
+  /// It is true too for a verified change that still ``awaitsConfirmation``.
   public var isSuccess: Bool {
     switch restart {
     case nil: file?.isSuccess == true

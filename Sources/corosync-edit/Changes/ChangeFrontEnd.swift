@@ -291,7 +291,8 @@ struct ChangeFrontEnd {
     case .declined(let edit):
       let reason = console.isInteractive ? error.description : console.inabilityToAsk.description
       return JSONObject("declined", edit, reasons: [reason])
-    default: return JSONObject(failed: target.path, error.objections + [error.summary])
+    case .objected: return JSONObject(failed: target.path, error.objections)
+    default: return JSONObject(failed: target.path, [error.summary])
     }
   }
 }

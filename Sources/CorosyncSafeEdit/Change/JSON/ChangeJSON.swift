@@ -128,7 +128,7 @@ extension SeriesOutcome: Encodable {
   /// The reasons why a step failed or could not begin, one clause each.
   package var reasons: [String] {
     switch ending {
-    case .stopped(let error): error.objections + [error.problem]
+    case .stopped(let error): error.objections.isEmpty ? [error.problem] : error.objections
     case .failed(let step): step.reasons
     case .completed, .unconfirmed, .dryRun, .dropped, .paused, .overtaken: []
     }

@@ -152,15 +152,23 @@ extension SafeEditError {
   }
 
   /// The reasons of the error, without its result; never empty.
-  package var reasons: [Objection] {
+  ///
+  /// To override one that ``Objection/isForcible``, add its id to ``EditOptions/forced``.
+  public var reasons: [Objection] {
+    let listed = listedReasons
+    return listed.isEmpty ? [Objection(message: problem)] : listed
+  }
+
+  /// The reasons that the error has besides its ``problem``.
+  private var listedReasons: [Objection] {
     switch self {
     case .refused(let edit):
-      edit.objections.findings.map { Objection($0) }
+      edit.objections.findings.map { Objection(refusing: $0) }
         + edit.objections.independentHazards.map { Objection($0) }
         + edit.objections.preflight.map { Objection($0) }
     case .objected(let objections): objections
     case .unreachable(let nodes, _): nodes.map { Objection(unreachable: $0) }
-    default: [Objection(message: problem)]
+    default: []
     }
   }
 
@@ -170,6 +178,15 @@ extension SafeEditError {
     case .refused, .objected: reasons.map(\.description)
     default: []
     }
+  }
+}
+
+extension Objection {
+  /// Creates the objection to a new file that has an error.
+  fileprivate init(refusing finding: Diagnostic) {
+    self.init(
+      id: finding.rule.rawValue, message: finding.message,
+      isForcible: !Objections.isNeverForced(finding))
   }
 }
 
