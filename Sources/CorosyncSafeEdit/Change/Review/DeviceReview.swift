@@ -89,15 +89,34 @@ extension DeviceReview {
 // MARK: Tasks
 
 extension DeviceReview {
+  /// Returns the prerequisites that are not known to be met.
   private func prerequisites(of device: QuorumDevice) -> [ShownPlan.Tasks] {
     guard let host = device.net.host?.value else { return [] }
-    let install = change.store.isOfProxmox ? "apt install" : "install the package"
-    let installation = onEveryNode(["\(install) corosync-qdevice"])
-    guard device.net.usesTLS else { return installation }
-    let cluster = change.new.totem.clusterName?.value ?? "CLUSTER"
-    let certify: ShellCommand =
-      "corosync-qdevice-net-certutil -Q -n \(cluster) \(host) \(change.new.nodes.map(\.label))"
-    return installation + [ShownPlan.Tasks([certify.description], ", on one node")]
+    let nodes = change.new.nodes.map(\.label)
+    let readiness = DeviceReadiness(of: change)
+    var tasks: [ShownPlan.Tasks] = []
+    let withoutPackage = nodes.filter { !readiness.withPackage.contains($0) }
+    if nodes.isEmpty || !withoutPackage.isEmpty {
+      let install = change.store.isOfProxmox ? "apt install" : "install the package"
+      let place =
+        readiness.withPackage.isEmpty ? "every node" : list(withoutPackage.map { escaped($0) })
+      tasks.append(ShownPlan.Tasks(["\(install) corosync-qdevice"], ", on \(place)"))
+    }
+    guard device.net.usesTLS else { return tasks }
+    if readiness.withCertificates.isEmpty {
+      let cluster = change.new.totem.clusterName?.value ?? "CLUSTER"
+      let certify: ShellCommand =
+        "corosync-qdevice-net-certutil -Q -n \(cluster) \(host) \(nodes)"
+      tasks.append(ShownPlan.Tasks([certify.description], ", on one node"))
+    } else if !readiness.withCertificates.isSuperset(of: nodes) {
+      // corosync-qdevice-net-certutil refuses to run if any node has certificates.
+      let names = list(
+        nodes.filter { !readiness.withCertificates.contains($0) }.map { escaped($0) })
+      let setup: ShellCommand = "corosync-edit qdevice setup \(host)"
+      let task = "no certificates were found on \(names); to set the device up: \(here: setup)"
+      tasks.append(ShownPlan.Tasks([task], ", on a member"))
+    }
+    return tasks
   }
 
   private func tasksToStart(_ device: QuorumDevice) -> [ShownPlan.Tasks] {
