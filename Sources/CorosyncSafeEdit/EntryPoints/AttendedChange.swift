@@ -17,6 +17,9 @@ struct AttendedChange: UsesEditContext {
   /// True if the machines were renumbered first, so that the change must not be refused for its meaning.
   private var isOfRenumbering = false
 
+  /// The notes for the plan of a copy that takes the place of the user's request.
+  private var notesOfCopy: [String] = []
+
   /// The plan to which the user has agreed in an earlier attempt.
   private var confirmed: ChangePlan?
 
@@ -40,6 +43,11 @@ struct AttendedChange: UsesEditContext {
   /// Makes the change on the machines of a renumbering; if there is none, on the members.
   func run(_ renumbering: ObservedRenumbering? = nil) throws(SafeEditError) -> ChangeOutcome {
     if renumbering == nil, let outcome = try continueUnfinishedWork() { return outcome }
+    if renumbering == nil, let running = try FileOfQuoratePartition(for: request, context) {
+      var copy = try AttendedChange(request.with(.copy(running.bytes)), allowing: [], context)
+      copy.notesOfCopy = [running.note]
+      return try copy.run()
+    }
     if case .restore(let id) = request.content {
       try rethrowing(ChangeToRestore(id, in: store))?.refuseIfImpossible(keepingLaterChanges: false)
     }
@@ -84,11 +92,17 @@ struct AttendedChange: UsesEditContext {
 extension AttendedChange: PlanSupervisor {
   func review(_ plan: ChangePlan) throws(SafeEditError) -> ShownPlan? {
     // The copy of another node's file only catches up with changes that the cluster has made.
-    if case .copy = request.content { return nil }
+    if case .copy = request.content {
+      var shown = ShownPlan()
+      shown.notes = notesOfCopy
+      return shown
+    }
     guard plan.changesFile else { return nil }
     var change = ReviewedChange(plan.edit, besides: request.work, context)
     change.restartsCorosync = methods.contains(.restart)
-    let review = ChangeReview(of: change)
+    // The nodes of a machine's first file are not added to a cluster, nor is the example's removed.
+    let isFirstFile = plan.edit.isForNextStart && plan.edit.live.isExample
+    let review = isFirstFile ? DeviceReview(change).review : ChangeReview(of: change)
     let bringsNodesTogether = isOfRenumbering || options.unifiesFiles
     let onlyLoadsFile = plan.phases.contains(.reload)
     if change.isLoaded, !bringsNodesTogether, !onlyLoadsFile {

@@ -17,6 +17,9 @@ extension SafeEditor {
   /// machines have already, corosync restarts on the nodes that have dropped out. A quorate
   /// partition keeps running meanwhile.
   ///
+  /// If corosync is stopped on this node, and the quorate partition runs the requested settings, this
+  /// node gets that partition's file, with its `config_version`.
+  ///
   /// This blocks the thread. In asynchronous code, call ``applyAsync(_:allowing:)``.
   ///
   /// - Parameters:
@@ -71,8 +74,17 @@ extension SafeEditor {
       .read()
     // Without a daemon, nothing would load the steps.
     let canTakeSteps = cluster != nil || renumbering != nil
-    let methods = canTakeSteps ? methods : methods.subtracting(.steps)
+    var methods = canTakeSteps ? methods : methods.subtracting(.steps)
+    if renumbering == nil, needsNoRestart(for: request) { methods.remove(.restart) }
     return try AttendedChange(request, allowing: methods, context).run(renumbering)
+  }
+
+  /// True if a file that owns the cluster reaches a stopped node, which will start with it anyway.
+  ///
+  /// Such a file is given to all nodes with the same options. A job may be what has stopped the node.
+  private func needsNoRestart(for request: EditRequest) -> Bool {
+    guard request.versionRole == .ignored, context.preparesStartOfNode else { return false }
+    return (try? jobFolder.record() == nil) ?? false
   }
 
   /// Returns an editor with this node's daemon, if another command was just restarting that.

@@ -48,9 +48,7 @@ struct OneFile: FilesToChange, UsesEditContext {
     // The last check is for a new change of the file of a stopped corosync, and not for a copy of
     // another node's file.
     if case .copy = request.content { return warnings }
-    guard localNode.setup.isFileOfStoppedDaemon, options.isLoaded, let reach = options.reach else {
-      return warnings
-    }
+    guard let reach = context.reachOfStoppedNode else { return warnings }
     return try warnings + StoppedNodeCheck(reach: reach).check(edit)
   }
 

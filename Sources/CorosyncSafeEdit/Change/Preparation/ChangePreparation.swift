@@ -70,6 +70,7 @@ struct ChangePreparation: UsesEditContext {
 
     // No daemon runs, or `live` is what the daemons run.
     var edit = contentCheck.check(candidate, over: live, snapshot, state, addedLine: addedLine)
+    edit.isForNextStart = context.preparesStartOfNode
     if case .copy = request.content {
       edit.acceptLowerVersion()
       // A local copy must get the file of the other nodes even if Proxmox VE can't read it, or the

@@ -90,6 +90,12 @@ public struct PreparedEdit: Sendable {
   /// The warnings, notes and tasks of the ``ChangeReview``; nil if the change was not reviewed.
   var review: ShownPlan?
 
+  /// The plan of the job that makes this change; nil unless an observer is asked about a job.
+  var planOfJob: ShownPlan?
+
+  /// True if corosync is stopped on this node and will start with the file, so that nothing reloads.
+  var isForNextStart = false
+
   /// The programs that run on top of corosync; nil if no plan is shown for a running cluster.
   var workloads: Workloads?
 

@@ -23,6 +23,7 @@ struct ChangeList {
   }
 
   var lines: [String] {
+    if edit.isForNextStart { return text.differences }
     let items =
       avoidsSingleReload
       ? links.moves + text.changesInSteps(except: links.paths) : text.changedItems

@@ -22,7 +22,7 @@ struct EditRemarks {
     if edit.addsConfigVersion {
       plan.notes.append("config_version will be added, to verify which file each node runs")
     }
-    plan.warn([edit.plan.quorum.warning].compactMap(\.self))
+    if let warning = edit.plan.quorum.warning, !edit.isForNextStart { plan.warn([warning]) }
     plan.warn(edit.rebuildWarnings + edit.delivery.warnings)
     plan.warnings += edit.warningsOfChecks.map { message in
       let range = isOwnText ? edit.place(ofWarning: message) : nil
@@ -66,6 +66,7 @@ struct EditRemarks {
   /// Adds the hazards that neither stop the change, nor are avoided by the way in which it is made.
   private func addHazards(to plan: inout ShownPlan) {
     for hazard in edit.plan.hazards where !edit.objections.hazards.contains(hazard) {
+      if edit.isForNextStart, !hazard.concernsStart { continue }
       if hazard.isRemovedBySteps, edit.takesLinkSteps { continue }
       if hazard.remedy != nil, edit.delivery.stopsAllNodes { continue }
       if hazard.remedy == .deviceRestart, edit.restart != nil { continue }

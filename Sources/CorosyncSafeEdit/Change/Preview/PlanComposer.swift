@@ -169,7 +169,7 @@ package struct PlanComposer: Sendable {
 
   /// Returns the restart that a file needs once it is deployed to a running cluster.
   private func tasksToRestart(after edit: PreparedEdit) -> [ShownPlan.Tasks] {
-    guard let restart = edit.plan.restart else { return [] }
+    guard let restart = edit.plan.restart, !edit.isForNextStart else { return [] }
     var task = "restart corosync on one node at a time"
     if restart.manner == .allStopped {
       task =
@@ -185,5 +185,5 @@ package struct PlanComposer: Sendable {
 
 extension PreparedEdit {
   /// The plan of the change; it is complete when an observer is asked, and in an outcome.
-  public var preview: ChangePreview { ChangePreview(PlanComposer().plan(of: self)) }
+  public var preview: ChangePreview { ChangePreview(planOfJob ?? PlanComposer().plan(of: self)) }
 }

@@ -174,8 +174,9 @@ extension CheckDescription {
       "corosync-stopped",
       """
       corosync is stopped on this node, but is or may be running on others, which would not get \
-      the change. Start it here, or run the command on a member. With --here, only this node's \
-      file is changed.
+      the change. If all members of a quorate partition already run the requested settings, and \
+      no change or job is unfinished, this node gets their file. Otherwise bring it back with \
+      "doctor --fix", and then make the change. With --here, only this node's file is changed.
       """),
     CheckDescription(
       "disk-unusable",
