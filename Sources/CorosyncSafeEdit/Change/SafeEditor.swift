@@ -75,6 +75,7 @@ extension SafeEditor {
   /// - Throws: ``SafeEditError/refused(_:)`` if the daemons could not load the file or if a check
   ///   of the cluster fails and is not overridden. ``SafeEditError/differentFiles(_:)`` if nodes
   ///   would load different files, because those nodes could be cut off from the others.
+  ///   ``SafeEditError/declined(_:)`` if the observer does not confirm the reload.
   public func reload() throws(SafeEditError) -> ReloadOutcome? {
     context.awaitOwnPmxcfs()
     return try ReloadWithoutChange(context: context).run(showingPlan: true)

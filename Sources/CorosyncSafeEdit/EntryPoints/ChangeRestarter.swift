@@ -106,7 +106,7 @@ struct ChangeRestarter {
       guard prepared.hasWork else { return true }
       var restart = PreparedRestart(
         edit: prepared.edit, plan: prepared.shownPlan,
-        preview: ChangePreview(runner.plan(of: prepared)), wasAnnounced: !asks)
+        preview: runner.preview(of: prepared), wasAnnounced: !asks)
       restart.isDryRun = runner.options.isDryRun
       return runner.observer.confirmRestart(restart)
     }

@@ -12,7 +12,7 @@ extension SafeEditor {
   public func recoverAll(_ direction: SeriesDirection = .onward) throws(SafeEditError)
     -> RecoveryOutcome
   {
-    var caller = LibraryCaller(editor: self)
+    var caller = LibraryCaller(editor: self, direction: direction)
     let hasJob = isOfDaemon && JobRunner.hasWork(path: caller.path, state: caller.state, direction)
     do {
       return try RecoveryRunner(direction, hasJob: hasJob, reachesOtherNodes: options.reach != nil)
@@ -26,6 +26,7 @@ extension SafeEditor {
 /// The caller of a recovery that has its editor already, and prints nothing.
 private struct LibraryCaller: RecoveryCaller {
   let editor: SafeEditor
+  let direction: SeriesDirection
 
   /// The file of a job; nil leaves the choice to corosync, which the job may have stopped.
   var path: String? {
@@ -42,7 +43,10 @@ private struct LibraryCaller: RecoveryCaller {
         observer: editor.observer))
   }
 
-  func willResume(_ job: PreparedJob) {}
+  func willResume(_ job: PreparedJob) throws {
+    try job.context.runner.requireConfirmation(toResume: job, direction)
+  }
+
   func makeEditor() -> SafeEditor { editor }
   func willBegin(_ stage: RecoveryRunner.Stage) {}
   func didRecover(_ changes: [Recovery], leaving series: ChangeSeries?) {}

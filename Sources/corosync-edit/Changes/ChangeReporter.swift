@@ -102,6 +102,10 @@ struct ChangeReporter: WaitObserver, PlanObserver {
     return screen.confirm(plan, asking: needsNoAnswer ? nil : plan.questionOfRestart)
   }
 
+  func confirmJob(_ preview: ChangePreview) -> Bool {
+    screen.confirm(preview.plan, asking: isConfirmed ? nil : "Continue?")
+  }
+
   func goOn(with step: SeriesStep) -> Bool {
     if asksAtEachStep {
       // The question can stay open for long, so the cluster is looked at only when a signal comes.

@@ -7,10 +7,10 @@ struct ReloadWithoutChange: UsesEditContext {
 
   /// Reloads and verifies; returns nil if no running daemon uses the file.
   ///
-  /// With `showingPlan`, the observer gets the change before the reload.
+  /// With `showingPlan`, the observer is shown the change before the reload, or is asked.
   func run(showingPlan: Bool) throws(SafeEditError) -> ReloadOutcome? {
     guard let cluster, let edit = try check() else { return nil }
-    if showingPlan { observer.ofPlans?.show(reviewed(edit)) }
+    if showingPlan { try present(reviewed(edit)) }
     let needsRestart = edit.plan.restart != nil
     let warningsOfRecord = needsRestart ? try recordSettingsInUse(in: edit.state) : []
     // Rehearsals stay off the ports of new links until this function returns.
@@ -22,6 +22,12 @@ struct ReloadWithoutChange: UsesEditContext {
       configuration: edit.candidate, reasons: result.reasons + result.warnings, state: result.state,
       warnings: edit.warningsOfChecks + warningsOfRecord,
       pendingKeys: edit.pendingKeys ?? PendingKeys(of: edit))
+  }
+
+  /// Shows the plan of the `reload` command, which has no question; any other observer may decline.
+  private func present(_ edit: PreparedEdit) throws(SafeEditError) {
+    if let plans = observer.ofPlans { return plans.show(edit) }
+    guard observer.confirm(edit) else { throw .declined(edit) }
   }
 
   /// Returns the result of ``check()`` with what its plan needs; a review never refuses a reload.

@@ -1,4 +1,4 @@
-/// An observer that asks one question before each change or job, and ignores all events.
+/// An observer that asks one question before each change, reload or job, and ignores all events.
 ///
 /// ```swift
 /// let observer = AskingObserver { plan in

@@ -23,6 +23,13 @@ package struct ConfirmedObserver: EditObserver {
   }
 
   package func confirm(_ migration: PreparedMigration) -> Bool { confirm(migration.edit) }
+
+  package func confirmRestart(_ restart: PreparedRestart) -> Bool {
+    if let edit = restart.edit { show(edit) }
+    return true
+  }
+
+  package func confirmJob(_ preview: ChangePreview) -> Bool { true }
   package func goOn(with step: SeriesStep) -> Bool { allowsStep(step) }
   package func willWrite() { if !hiding.contains(.willWrite) { base.willWrite() } }
   package func report(_ event: EditEvent) { if !hides(event) { base.report(event) } }

@@ -1,8 +1,12 @@
 public import CorosyncStore
 
 /// A receiver of questions and events during a change.
+///
+/// The questions that have a default are passed on to those that you must implement, so a no there
+/// is always obeyed. Only ``SafeEditor/recover(isKeeping:)`` and ``SafeEditor/decide(_:)`` ask
+/// nothing: they end a change that is written already, and a no must not block its rollback.
 public protocol EditObserver: Sendable {
-  /// Returns true to make a change that passes all checks.
+  /// Returns true to make a change, or a reload, that passes all checks.
   func confirm(_ edit: PreparedEdit) -> Bool
 
   /// Returns true to make a change that passes all checks on the nodes with these names.
@@ -16,15 +20,18 @@ public protocol EditObserver: Sendable {
   /// Returns true to perform a restart that passes all checks.
   ///
   /// By default, it asks ``confirm(_:)-(PreparedEdit)`` if the restart changes the file, and
-  /// otherwise agrees. A dry run calls it too.
+  /// otherwise ``goOn(with:)``. A dry run calls it too.
   func confirmRestart(_ restart: PreparedRestart) -> Bool
 
-  /// Returns true to run a job or a repair that passes all checks; by default it agrees.
+  /// Returns true to run a job or a repair that passes all checks.
   ///
-  /// A dry run does not call it, and neither does the resumption of an unfinished job.
+  /// By default, it asks ``confirm(_:)-(PreparedEdit)`` if the job writes a file, and otherwise
+  /// ``goOn(with:)`` with the first step. A dry run does not call it.
   func confirmJob(_ preview: ChangePreview) -> Bool
 
   /// Returns true to continue with the next step, after all previous ones were verified.
+  ///
+  /// It is also asked once before an unfinished job is resumed or rolled back.
   func goOn(with step: SeriesStep) -> Bool
 
   /// Receives an event; the change waits until this function returns.
@@ -51,10 +58,15 @@ public protocol EditObserver: Sendable {
 extension EditObserver {
   public func confirm(_ edit: PreparedEdit, on nodes: [String]) -> Bool { confirm(edit) }
   public func confirmRestart(_ restart: PreparedRestart) -> Bool {
-    restart.edit.map(confirm) ?? true
+    if let edit = restart.edit { return confirm(edit) }
+    return restart.isDryRun || confirmEditOrFirstStep(of: restart.preview)
   }
 
-  public func confirmJob(_ preview: ChangePreview) -> Bool { true }
+  public func confirmJob(_ preview: ChangePreview) -> Bool { confirmEditOrFirstStep(of: preview) }
+
+  private func confirmEditOrFirstStep(of preview: ChangePreview) -> Bool {
+    preview.edit.map(confirm) ?? goOn(with: preview.firstStep)
+  }
 
   public func willWrite() {}
 
@@ -122,6 +134,8 @@ public struct SilentObserver: EditObserver {
 
   public func confirm(_ edit: PreparedEdit) -> Bool { true }
   public func confirm(_ migration: PreparedMigration) -> Bool { true }
+  public func confirmRestart(_ restart: PreparedRestart) -> Bool { true }
+  public func confirmJob(_ preview: ChangePreview) -> Bool { true }
   public func goOn(with step: SeriesStep) -> Bool { true }
   /// Ignores the event.
   public func report(_ event: EditEvent) {}

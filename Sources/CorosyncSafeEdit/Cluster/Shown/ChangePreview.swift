@@ -19,7 +19,23 @@ public struct ChangePreview: Sendable, CustomStringConvertible {
 
   package let plan: ShownPlan
 
+  /// The change of the file that a job makes, for an observer's question; nil if it writes no file.
+  private(set) var edit: PreparedEdit?
+
   package init(_ plan: ShownPlan) { self.plan = plan }
+
+  /// Creates the plan of a job, which is also the ``PreparedEdit/preview`` of its change.
+  init(ofJob plan: ShownPlan, writing edit: PreparedEdit?) {
+    self.plan = plan
+    self.edit = edit
+    self.edit?.planOfJob = plan
+  }
+
+  /// The first of the steps that are left.
+  var firstStep: SeriesStep {
+    let titles = plan.steps.list.map(\.title)
+    return SeriesStep(number: 1, of: titles.isEmpty ? ["finish the job"] : titles)
+  }
 
   /// The risks of the change that don't refuse it, one clause each.
   public var warnings: [String] { plan.warnings.map(\.message) }

@@ -9,6 +9,7 @@ struct RestartOfSplitCluster: PreparedWork {
 
   var shownPlan: ShownPlan { repair.plan.shown }
   var edit: PreparedEdit? { nil }
+  var editToConfirm: PreparedEdit? { repair.editToConfirm }
   var hasWork: Bool { true }
 
   func run() throws(SafeEditError) -> JobOutcome { JobOutcome(try repair.run()) }

@@ -30,8 +30,8 @@ public struct JobRunner: Sendable {
   ///   - command: The name of the program that runs the jobs, for the journal and for messages.
   ///   - options: The options of all jobs. Other machines are reached with ssh, as
   ///     ``EditOptions/reach`` says if you set it.
-  ///   - observer: The receiver of events; it can interrupt a job. Its only question is
-  ///     ``EditObserver/confirmJob(_:)``.
+  ///   - observer: The receiver of events; it can interrupt a job. It is asked once before each
+  ///     job: see ``EditObserver/confirmJob(_:)``.
   /// - Throws: `StoreError` if this user has no state directory.
   public init(
     command: String, options: EditOptions = EditOptions(),
@@ -82,7 +82,7 @@ public struct JobRunner: Sendable {
   public func run(_ job: ClusterJob) throws(SafeEditError) -> JobOutcome {
     let work = try prepareWork(for: job)
     guard work.hasWork else { return try work.run() }
-    let preview = ChangePreview(plan(of: work))
+    let preview = preview(of: work)
     try requireConfirmation(of: preview)
     var outcome = try work.run()
     outcome.preview = preview
@@ -94,13 +94,6 @@ public struct JobRunner: Sendable {
     -> ShownPlan
   {
     composer.plan(ofJob: work.shownPlan, changing: work.edit, beside: machine.workloads())
-  }
-
-  /// Throws unless the observer agrees to a plan; a dry run does not ask.
-  func requireConfirmation(of preview: ChangePreview) throws(SafeEditError) {
-    guard options.isDryRun || observer.confirmJob(preview) else {
-      throw .interrupted("the job was declined")
-    }
   }
 
   /// Prepares a job, or the repair that takes its place if the cluster is too broken for it.
@@ -161,9 +154,11 @@ public struct JobRunner: Sendable {
   /// Finishes the job that is on record on this machine, undoes it, or only removes its record.
   ///
   /// - Returns: The result; nil if no job is unfinished.
-  /// - Throws: ``SafeEditError`` if the job is still running, or if it can't go this way.
+  /// - Throws: ``SafeEditError`` if the job is still running, is declined, or can't go this way.
   public func resume(_ direction: SeriesDirection = .onward) throws(SafeEditError) -> JobOutcome? {
-    try prepareResumption(direction)?.run()
+    guard let job = try prepareResumption(direction) else { return nil }
+    try requireConfirmation(toResume: job, direction)
+    return try job.run()
   }
 
   /// Returns the job that ``resume(_:)`` runs; nil if there is none.
