@@ -5,11 +5,12 @@ import Testing
 struct AnsibleController {
   let folder: CommandFolder
 
-  init(for cluster: LabCluster) throws {
+  /// `sshOptions` come before those of Ansible.
+  init(for cluster: LabCluster, sshOptions: String = "") throws {
     folder = try CommandFolder()
     try cluster.install()
     let words = cluster.prefix("dos").map { "'\($0)'" }.joined(separator: " ")
-    try folder.write("ssh", "#!/bin/sh\nexec \(words) ssh \"$@\"\n", mode: 0o755)
+    try folder.write("ssh", "#!/bin/sh\nexec \(words) ssh \(sshOptions) \"$@\"\n", mode: 0o755)
     let source = Repository.path("Packaging/ansible")
     try run(["ansible-galaxy", "collection", "build", source, "--output-path", folder.path])
     try run(["sh", "-c", "ansible-galaxy collection install ~/corosync_edit-cluster-*.tar.gz"])

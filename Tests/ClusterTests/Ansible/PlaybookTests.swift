@@ -74,7 +74,7 @@ extension JobTests {
 
       try expectCheckModeToAskForAddresses(playbook)
 
-      let command = "corosync-edit node add cuatro"
+      let command = "to do on cuatro: install corosync"
       #expect(try play(playbook, "--check", changes: true).contains(command))
       let added = try play(playbook, "-v", changes: true)
       #expect(
@@ -82,7 +82,7 @@ extension JobTests {
       #expect(try play(playbook, "-v", changes: false).contains(#""not_joined": ["cuatro"]"#))
       let blocked = try play(
         Repository.path("Examples/ansible/corosync.yml"), changes: false, status: 2)
-      #expect(blocked.contains("force: [members]") && blocked.contains(command), "\(blocked)")
+      #expect(blocked.contains("force: [members]") && blocked.contains("doctor"), "\(blocked)")
     }
 
     private func expectCheckModeToAskForAddresses(_ playbook: String) throws {

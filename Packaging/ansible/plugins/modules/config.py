@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import json
 import re
-import shlex
 import tempfile
+from itertools import groupby
 from typing import Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
@@ -21,7 +21,10 @@ description:
   - The nodes need passwordless root ssh access to each other. Ansible's own
     connection settings don't apply to that; see I(ssh).
   - The module does not create clusters or start nodes. A node that I(content) adds is returned in
-    C(not_joined), and a warning names the command that starts it.
+    C(not_joined), and C(tasks) says how to start it.
+  - Where corosync is stopped, only that host's file is written. If the quorate partition runs the
+    requested settings, the host gets its file, with its config_version. If it runs other settings,
+    the task fails.
   - Supports check mode and diff mode.
 author: The authors of corosync-edit
 requirements: [corosync-edit, python >= 3.7]
@@ -42,6 +45,7 @@ options:
     description:
       - Do a rolling restart of corosync if a value takes effect only at startup.
       - This includes restarts that are pending from earlier runs.
+      - With I(content), it is ignored on a host whose corosync is stopped.
       - All nodes are stopped together if nodes with the old and the new value can't form a cluster.
     type: bool
     default: false
@@ -108,13 +112,15 @@ not_joined:
 tasks:
   description:
     - The work that the changes of this run leave to you, such as starting an added node.
-    - A run that changes nothing returns none.
+    - A run that changes nothing returns none. They are also printed as warnings.
   returned: success
   type: list
   elements: dict
   contains:
     isPrerequisite:
-      description: True if the task should be done before the change, which check mode shows in time.
+      description:
+        - True if the task should be done before the change, which check mode shows in time.
+        - A prerequisite that all nodes are seen to meet is not listed.
       type: bool
     place:
       description: Where or for which node the task is done; it may be empty.
@@ -185,8 +191,6 @@ class Program:
         answer = self.ask(command, mode, *self.ssh, *words, text=text)
         self.reports.append(answer.report)
         if answer.status != 0:
-            if "members" in answer.report.get("forcible", []):
-                self.not_joined()
             self.fail(answer.errors, answer.status)
         for report in (answer.report, answer.report.get("job", {})):
             for warning in report.get("warnings", []):
@@ -203,7 +207,8 @@ class Program:
         """The nodes that wait for a restart, or would after the changes of check mode."""
         waiting = verified.report.get("restartNeeded")
         if waiting is None:
-            self.module.warn(f"cannot query the running configuration: {verified.errors}")
+            if not self.is_stopped:
+                self.module.warn(f"cannot query the running configuration: {verified.errors}")
             return None
         for node in verified.report["notAsked"]:
             self.module.warn(f"{node} was not checked for a different file or a pending restart")
@@ -213,24 +218,13 @@ class Program:
         return [] if self.module.check_mode and self.module.params["restart"] else unique(waiting)
 
     def not_joined(self) -> list[str] | None:
-        """Warns of the nodes that are not members, or would not be, and returns their names."""
+        """The names of the nodes that are not members, or would not be."""
         current = self.ask("node list").report
         if not current or "reason" in current:
             return None
         members = [node.get("nodeid") for node in current["nodes"] if node.get("joined")]
-        absent = [
-            node
-            for node in self.planned_nodes() or current["nodes"]
-            if node.get("nodeid") not in members
-        ]
-        for node in absent:
-            addresses = [f"--addr={each['link']}={each['address']}" for each in node["addresses"]]
-            start = self.command_line("node", "add", label(node), *addresses, "--start", "--if-needed")
-            self.module.warn(
-                f"{label(node)} has not joined the cluster, which blocks further changes. "
-                f"If it is a new node, run on a member: {start}"
-            )
-        return [label(node) for node in absent]
+        nodes = self.planned_nodes() or current["nodes"]
+        return [label(node) for node in nodes if node.get("nodeid") not in members]
 
     def planned_nodes(self) -> list[dict[str, Any]]:
         """The nodes of the content that check mode did not write; empty if there is none."""
@@ -253,9 +247,19 @@ class Program:
         """The reports of the changes that a real run would make."""
         return [report for report in self.reports if report.get("result") == "dry-run"]
 
-    def command_line(self, *words: str) -> str:
-        """A command for the user to run on this node."""
-        return " ".join(map(shlex.quote, [self.module.params["executable"], *words, *self.ssh]))
+    @property
+    def is_stopped(self) -> bool:
+        """True if the changes have found no running corosync on this host."""
+        return bool(self.reports) and not any(report.get("members") for report in self.reports)
+
+
+def task_lines(tasks: list[dict[str, Any]]) -> list[str]:
+    """The tasks as the program's plan has them, one line for each heading."""
+    lines = []
+    for (is_first, place), group in groupby(tasks, lambda t: (t["isPrerequisite"], t["place"])):
+        heading = f"{'to do first' if is_first else 'to do'} {place}".strip()
+        lines.append(f"{heading}: {'; '.join(task['text'] for task in group)}")
+    return lines
 
 
 def in_module_terms(text: str) -> str:
@@ -327,6 +331,8 @@ def main() -> None:
     if params["restart"] and not program.reports:
         program.change("restart", *common, "--if-needed")
 
+    for line in task_lines(program.tasks):
+        module.warn(line)
     verified = program.ask("verify", *program.ssh)
     for failure in verified.report.get("failures", []):
         module.warn(in_module_terms(failure))

@@ -12,3 +12,8 @@ corosync_restart: true
 
 # How the nodes reach each other, as [user@]host[:port] by node name.
 corosync_ssh: {}
+
+# Only for every-host.yml: the authkey on the control node, and the ssh directory of root. A host that
+# has an authkey keeps it; after "corosync-edit key renew", fetch the new one to the control node.
+corosync_authkey: "{{ playbook_dir }}/authkey"
+corosync_ssh_dir: /root/.ssh
