@@ -58,16 +58,36 @@ struct LibraryUseTests {
     #expect(printed.lines.contains { $0.hasPrefix("node-id-changed ") }, "\(printed.lines)")
   }
 
+  @Test func comparesTwoFiles() {
+    let old = Configuration(Document(bytes))
+    let text = old.document.text.replacing("token: 3000", with: "token: 5000")
+    let new = Configuration(Document(text))
+    for change in ConfigurationDifference(from: old, to: new).changes { print(change) }
+    #expect(printed.lines == ["totem.token: 3000 -> 5000"])
+  }
+
+  @Test func aPrintedDifferenceHasNoSecret() {
+    let old = Configuration(Document("totem {\n  key: Zq8Xw3Kp9Lm2Vb7R\n}\n"))
+    let new = Configuration(Document("totem {\n  key: Ab3Cd5Ef7Gh9Jk2L\n}\n"))
+    let text = "\(ConfigurationDifference(from: old, to: new).changes)"
+    #expect(text.contains("totem.key") && !text.contains("Zq8X") && !text.contains("Ab3C"))
+  }
+
   @Test func addsALinkAndSaves() throws {
     let folder = try CommandFolder()
-    let path = folder["corosync.conf"]
-    var document = Document(bytes)
+    let path = try folder.write(
+      "corosync.conf", String(decoding: bytes, as: UTF8.self), mode: 0o600)
+    let file = try ConfigurationFile(path: FilePath(path))
+    let snapshot = try file.read()
+    var document = Document(snapshot.bytes)
     let network = try LinkAddresses(network: IPNetwork(parsing: "10.30.0.0/24"))
     let addresses = try network.addresses(in: Configuration(document))
     if try document.change(SetKey("totem.token", to: "5000"), AddLink(2, addresses: addresses)) {
-      try Data(document.bytes).write(to: URL(filePath: path), options: .atomic)
+      let problems = try file.replace(with: document.bytes, over: snapshot)
+      for problem in problems { print("written, but:", problem) }
     }
     #expect(try CommandFile.text(folder["corosync.conf"]).contains("ring2_addr: 10.30.0.3"))
+    #expect(try file.read().status.permissions == 0o600 && printed.lines == [])
   }
 
   @Test func changesAFileAtOnce() throws {
@@ -165,7 +185,8 @@ struct LibraryUseTests {
     let editor = try await SafeEditor.liveAsync(command: "my-tool")
     let request = EditRequest(owned: bytes, command: "my-tool", user: 0)
     let outcome = try await editor.applyAsync(request, allowing: [.steps, .restart])
-    print(outcome.isSuccess)
+    print(outcome)
+    if outcome.needsRecovery { print("to finish or roll back the change: corosync-edit recover") }
   }
 
   /// Compiled but never called, because it changes the cluster of this machine.
@@ -185,6 +206,15 @@ struct LibraryUseTests {
     print(String(decoding: try JSONEncoder().encode(report.causes), as: UTF8.self))
     for problem in try SafeEditor.live(command: "my-tool").verify().problems {
       print(problem.kind, problem)
+    }
+  }
+
+  /// Compiled but never called, because it asks the cluster of this machine.
+  private func printLinks() throws {
+    let editor = try SafeEditor.live(command: "my-tool")
+    guard let cluster = editor.cluster else { return print("no running corosync was found") }
+    for link in try cluster.state(within: .seconds(5)).links {
+      print("node \(link.peer), link \(link.number):", link.isConnected ? "connected" : "down")
     }
   }
 
@@ -226,6 +256,19 @@ struct LibraryUseTests {
 }
 
 private enum SamplesWithOwnOutput {
+  /// Compiled but never called, because it changes the cluster of this machine.
+  static func confirmLater() throws {
+    var options = EditOptions()
+    options.confirmWithin = 120
+    let editor = try SafeEditor.live(command: "my-tool", options: options)
+    let outcome = try editor.apply(SetKey("totem.token", to: "5000"))
+    print(outcome)
+    guard outcome.awaitsConfirmation else { return }
+    print("Keep the change?")
+    let entry = try editor.decide(readLine() == "y" ? .confirmed : .back)
+    if entry == nil { print("too late: the change no longer waits") }
+  }
+
   /// Compiled but never called, because it changes the cluster of this machine.
   static func askAndChangeCluster() throws {
     let observer = AskingObserver { plan in
