@@ -128,7 +128,7 @@ import Testing
     try prepare("10.10.0.100")
     let answer = try reviewOfFile(in: lab)
     #expect(answer.preview.warnings.contains { $0.contains("certificates") }, "\(answer)")
-    #expect(answer.preview.tasks.contains { $0.isPrerequisite && $0.text.contains("certutil") })
+    #expect(answer.preview.tasks.contains { $0.isPrerequisite && $0.text.contains("setup") })
     try lab.require("corosync-edit apply \(Self.file) --owned --yes")
   }
 
