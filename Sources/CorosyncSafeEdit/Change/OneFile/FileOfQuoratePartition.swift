@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncStore
+import FoundationEssentials
 
 /// The file that the quorate partition runs, for a node whose corosync is stopped.
 ///
@@ -82,9 +83,13 @@ struct FileOfQuoratePartition: UsesEditContext {
     let task = MachineTask.repair(.readFacts(RepairFacts.Request()))
     let facts = try answers(members.values(RepairFacts.self, of: task, in: nil))
     let allRunFile = zip(members, facts).allSatisfy { member, facts in
-      let machine = SurveyedMachine(member.report, facts)
-      guard member.report.runs(file), let own = machine.file else { return false }
-      return machine.running?.match(own) == .exact
+      let report = member.report
+      guard report.runs(file), let own = report.configuration, let keys = facts.running,
+        let loaded = MachineState.configuration(in: Array(keys), report.readingRelease)
+      else { return false }
+      let running = RunningConfiguration(
+        loaded, isDamaged: facts.isMapDamaged, observed: facts.observed)
+      return running.match(own) == .exact
     }
     if allRunFile { return }
     throw .objected([
