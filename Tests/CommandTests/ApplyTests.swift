@@ -86,7 +86,7 @@ import Testing
 
   @Test(
     arguments: [
-      ("nodeid: 2", "nodeid: 1", "26:11", "give this node a nodeid", "duplicate-node-id"),
+      ("nodeid: 2", "nodeid: 1", "26:11", "use a nodeid", "duplicate-node-id"),
       ("token: 3000", "token: abc", "7:12", "not an integer from", "value-out-of-range"),
       (
         "_votequorum\n}", "_votequorum\n", "12:1", "is never closed; add \"}\" where it ends",

@@ -13,6 +13,9 @@ import Testing
     (["totm.token", "5000"], ["totem.token", "5000"]),
     (["debug", "on"], ["logging.debug", "on"]),
     (["nodelist.node[name=uno].nodid", "7"], ["nodelist.node[name=uno].nodeid", "7"]),
+    (["totem.token_timeout", "5000"], ["totem.token", "5000"]),
+    (["dos.ring0_addr", "10.0.0.22"], ["nodelist.node[name=dos].ring0_addr", "10.0.0.22"]),
+    (["nodelist.dos.nodeid", "7"], ["nodelist.node[name=dos].nodeid", "7"]),
   ])
   func aKeyThatNothingReadsIsRefusedWithTheCommandThatWasMeant(
     typed: [String], meant: [String]
@@ -35,12 +38,36 @@ import Testing
     #expect(forced.status == 0, "\(forced)")
   }
 
-  @Test(arguments: [["totem.threads_new", "1"], ["nodelist.node[name=uno].site", "a"]])
+  @Test(arguments: [
+    ["totem.threads_new", "1"], ["nodelist.node[name=uno].site", "a"], ["monitor.token", "5"],
+  ])
   func aKeyThatIsOnlyUnknownIsWritten(typed: [String]) throws {
     let bench = try CommandBench()
     let result = try bench.runBare(
       arguments: ["set"] + typed + ["--yes", "--file", bench.live, "--state-dir", bench.state])
     #expect(result.status == 0, "\(result)")
+    #expect(result.lines.last?.contains("; corosync ignores ") == true, "\(result)")
+  }
+
+  @Test func aSectionOfAnotherProgramTakesNewKeysWhateverItsName() throws {
+    let bench = try CommandBench(CommandBench.content + "dos {\n    rack: 4\n}\n")
+    let ofOtherProgram = try bench.run("set", "dos.slot", "2", "--yes")
+    #expect(ofOtherProgram.status == 0, "\(ofOtherProgram)")
+    let ofCorosync = try bench.run("set", "totem.token", "5000", "--yes")
+    #expect(ofCorosync.status == 0 && !ofCorosync.output.contains("ignores"), "\(ofCorosync)")
+    #expect(try bench.text().hasSuffix("dos {\n    rack: 4\n    slot: 2\n}\n"))
+  }
+
+  @Test func aNodeOfProxmoxGetsANameWithADotOnlyByForce() throws {
+    let bench = try CommandBench()
+    let rename = ["node", "rename", "dos", "dos.example.com", "--for", "proxmox", "--yes"]
+    let refused = try CommandProcess.run(bench.words(rename))
+    #expect(refused.status == 1 && refused.errors.contains("use \"dos\""), "\(refused)")
+    let forced = try CommandProcess.run(bench.words(rename + ["--force", "node-loses-guests"]))
+    #expect(forced.status == 0, "\(forced)")
+    let lint = try bench.runBare("lint", bench.live, "--for", "proxmox")
+    #expect(lint.output.contains("[dotted-node-name]"), "\(lint)")
+    #expect(try bench.run("set", "totem.join", "60", "--for", "proxmox", "--yes").status == 0)
   }
 
   @Test func anotherFileWithANewKeyThatNothingReadsIsRefused() throws {

@@ -10,8 +10,9 @@ extension Document {
   /// a higher `config_version`, that value stays.
   ///
   /// The result must not have a new error, such as `token: abc` or a nodeid that two nodes have, nor
-  /// a new misspelt key. Mistakes that the file already has don't count. To make a change without
-  /// these checks, use ``EditOperation/apply(to:)``.
+  /// a new key that was meant as another one. For Proxmox VE, a new node name must have no dot.
+  /// Mistakes that the file already has don't count. To make a change without these checks, use
+  /// ``EditOperation/apply(to:)``.
   ///
   /// - Returns: True if the file is different.
   /// - Throws: ``EditError`` if one of the changes can't be made, makes a new mistake, or sets a
@@ -51,9 +52,9 @@ extension Document {
     for case let set as SetKey in operations { try set.requireEffect(in: changed) }
     guard document.bytes != bytes else { return .unchanged }
     let old = Configuration(self)
-    let misspelling = HazardRuleSet([KeyNotReadHazard.self])
+    let wrongNames = HazardRuleSet([KeyNotReadHazard.self, NodeLosesGuestsHazard.self])
     let subject = RuleSubject(changed, options: RuleOptions(profile: profile))
-    if let mistakes = NewMistakes(in: subject, since: old, hazardRules: misspelling) {
+    if let mistakes = NewMistakes(in: subject, since: old, hazardRules: wrongNames) {
       return .mistaken(mistakes)
     }
     if keepingVersion { return .changed(document) }

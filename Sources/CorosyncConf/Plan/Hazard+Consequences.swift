@@ -23,9 +23,9 @@ extension [Hazard] {
   /// True if a node gets an address that can't work, so that making the change in steps won't help.
   package var hasWrongAddress: Bool { contains(where: \.isOfWrongAddress) }
 
+  /// The steps of a move matter only once its addresses are right.
   private var withoutMovesToWrongAddresses: [Hazard] {
-    let wrong = Set(filter(\.isOfWrongAddress).map(\.range))
-    return filter { !$0.isRemovedBySteps || !wrong.contains($0.range) }
+    hasWrongAddress ? filter { !$0.isRemovedBySteps } : self
   }
 }
 

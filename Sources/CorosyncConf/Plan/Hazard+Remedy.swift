@@ -41,7 +41,9 @@ extension Hazard.ID {
   ]
 
   /// The hazards that refuse only a new change, and neither a repair nor work that has begun.
-  package static let ofNewChangesOnly: Set<Hazard.ID> = [.deviceTimeoutLowered, .hashWithoutCipher]
+  package static let ofNewChangesOnly: Set<Hazard.ID> = [
+    .deviceTimeoutLowered, .hashWithoutCipher, .nodeLosesGuests,
+  ]
 
   var remedy: Hazard.Remedy? {
     switch self {
@@ -59,7 +61,9 @@ extension Hazard.ID {
 
   var concernsStart: Bool {
     switch self {
-    case .addressNotHere, .deviceCertificateOutdated, .keyNotRead, .neverQuorate, .splitBrain: true
+    case .addressNotHere, .deviceCertificateOutdated, .keyNotRead, .neverQuorate,
+      .nodeLosesGuests, .splitBrain:
+      true
     default: false
     }
   }

@@ -102,7 +102,7 @@ public struct HazardRuleSet: Sendable {
     PathNotPersistentHazard.self, ValueBreaksClusterHazard.self, CipherSwitchedAloneHazard.self,
     RollbackTooSlowHazard.self, RollbackNeedsQuorumHazard.self, SplitResetsNodesHazard.self,
     TimersSlowRollbackHazard.self, DeviceWeakensSBDHazard.self, HashWithoutCipherHazard.self,
-    DeviceTimeoutLoweredHazard.self,
+    DeviceTimeoutLoweredHazard.self, NodeLosesGuestsHazard.self,
   ])
 
   /// The rules whose hazards also concern daemons that start with the file.

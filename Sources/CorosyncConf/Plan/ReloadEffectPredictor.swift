@@ -14,6 +14,8 @@ struct ReloadEffectPredictor {
 
   func effect(of change: ConfigurationDifference.Change) -> ChangeEffect {
     guard let key = Catalogue.key(for: change.key) else { return .none }
+    // The catalogue has the addresses under the manual's placeholder, which is no key itself.
+    if change.name.hasSuffix(".ringX_addr") { return .none }
     if let effect = effectByTransport(key) { return effect }
     let link = key.section == "totem.interface" ? link(of: change.key) : nil
     // The default port depends on the link, so this key is compared by its own rule.

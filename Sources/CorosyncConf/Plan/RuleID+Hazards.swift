@@ -32,6 +32,7 @@ extension RuleID {
   package static let nodeIdentityChanged: RuleID = "node-identity-changed"
   package static let nodeInUse: RuleID = "node-in-use"
   package static let nodeListRemoved: RuleID = "node-list-removed"
+  package static let nodeLosesGuests: RuleID = "node-loses-guests"
   package static let nodeNameRepeated: RuleID = "node-name-repeated"
   package static let nodeRenamed: RuleID = "node-renamed"
   package static let nodeUnrecognisable: RuleID = "node-unrecognisable"

@@ -14,7 +14,7 @@ enum DuplicateAddressRule: Rule {
       finding(
         at: repeated.address.range,
         "address \"\(redacted(repeated.address.value))\" is already used by "
-          + "\(repeated.otherNode.quotedMention); use this node's own address",
+          + "\(repeated.otherNode.quotedMention); give each node its own address",
         notes: [repeated.note])
     }
   }

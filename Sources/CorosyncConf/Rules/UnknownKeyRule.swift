@@ -86,10 +86,12 @@ extension KeyInSection {
   /// Keys that only tools for managing clusters read: pcs identifies a cluster by `cluster_uuid`.
   private static let ofTools: Set<String> = ["totem.cluster_uuid"]
 
+  /// True for `ringX_addr`, which the manual writes for all links; it is no key itself.
+  var isAddressPlaceholder: Bool { name == "ringX_addr" && path == "nodelist.node" }
+
   /// True if the key is unknown, but its section is known.
   var isUnknown: Bool {
-    // The manual writes `ringX_addr` for all links; it is no key itself.
-    if name == "ringX_addr", path == "nodelist.node" { return true }
+    if isAddressPlaceholder { return true }
     // Reserved names, and names with a dot, have rules of their own.
     guard ownEntry == nil, home.isKnown, !isReserved, !name.contains(".") else { return false }
     return !Self.ofTools.contains(fullPath)

@@ -189,7 +189,7 @@ public struct Linter: Sendable {
     if !isForTool { idle.insert("read-differently") }
     if profile != .proxmox {
       idle.formUnion(["link-without-interface", "fenced-while-forming", "two-node-on-proxmox"])
-      idle.formUnion(["interface-without-link", "config-version-missing"])
+      idle.formUnion(["interface-without-link", "config-version-missing", "dotted-node-name"])
     }
     return idle
   }

@@ -15,7 +15,19 @@ struct OutcomeText {
   /// True if the files of all nodes were changed together, and not only that of this node.
   private var isOfAllNodes: Bool { !outcome.nodes.isEmpty }
 
-  var summary: String {
+  var summary: String { result + ignoredKeys }
+
+  /// The end of the summary if corosync has got keys that it does not know; otherwise empty.
+  private var ignoredKeys: String {
+    let keys = outcome.edit.ignoredKeys
+    guard outcome.result == .verified || outcome.result == .written, let first = keys.first else {
+      return ""
+    }
+    let others = keys.count == 1 ? "" : " and \(counted(keys.count - 1, "other key"))"
+    return "; corosync ignores \(first)\(others)"
+  }
+
+  private var result: String {
     let version = versionText(outcome.version)
     let state = pendingRestart.state
     return switch outcome.result {

@@ -16,12 +16,18 @@ struct UserFile {
       .withExcerpts(hiding: file.secrets, and: formerSecrets)
     var located: [String] = []
     var others: [Objection] = []
+    // The ids of the objections to each line so far; several nodes can object to one mistake.
+    var ids: [Range<Int>: Set<String>] = [:]
     for objection in objections {
       let path = objection.key.flatMap { try? ConfigurationPath(parsing: $0) }
-      if let line = path.flatMap(file.index.pair) {
+      guard let line = path.flatMap(file.index.pair) else {
+        others.append(objection)
+        continue
+      }
+      if ids[line.value, default: []].insert(objection.id).inserted {
         located += objection.lines(at: line.value, in: text)
       } else {
-        others.append(objection)
+        located.append("\(text.place(line.value)): note: \(objection)")
       }
     }
     return located + others.lines

@@ -98,7 +98,7 @@ extension ClusterTests {
       }
       let own = try lab.edit("node", "add", "cuatro", "--addr", "10.10.1.1", "--yes")
       #expect(
-        own.status == 1 && own.errors.contains("which is an address of this machine"), "\(own)")
+        own.status == 1 && own.errors.contains("which is an address of node '"), "\(own)")
       #expect(try CommandFile.identity(of: live) == before)
       #expect(try lab.reloads(of: "uno") == reloads)
     }

@@ -20,6 +20,6 @@ import Testing
 
   @Test func theJSONHasTheObjectionOfAnotherNode() throws {
     let result = try lab.edit(move + ["--addr", "dos=10.10.1.77", "--format", "json"], on: "uno")
-    #expect(result.status == 1 && result.output.contains("not a local address"), "\(result)")
+    #expect(result.status == 1 && result.output.contains("not one of its addresses"), "\(result)")
   }
 }

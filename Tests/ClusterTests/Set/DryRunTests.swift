@@ -28,7 +28,8 @@ import Testing
   }
 
   @Test func anAddressThatAnotherNodeLacksIsFound() throws {
-    try expectSameRefusal(of: move + ["--addr", "dos=10.10.1.77"], saying: "not a local address")
+    try expectSameRefusal(
+      of: move + ["--addr", "dos=10.10.1.77"], saying: "not one of its addresses")
   }
 
   @Test func anUnreachableNodeIsFoundButOutputNeedsNoSSH() throws {

@@ -68,7 +68,7 @@ extension ClusterTests {
 
     @Test(
       arguments: [
-        ("nodeid: 2\n", "nodeid: 1\n", "duplicate-node-id", "give this node a nodeid"),
+        ("nodeid: 2\n", "nodeid: 1\n", "duplicate-node-id", "use a nodeid"),
         ("transport: knet", "transport: knet\n    token: abc", "value-out-of-range", "from 0 to"),
         ("corosync_votequorum\n}", "corosync_votequorum\n", "section-not-closed", "add \"}\""),
       ])

@@ -46,12 +46,12 @@ struct HostHazardTests {
     #expect(newAddressHazards("10.9.0.1", "10.9.0.2", own: []).isEmpty, "nobody could look")
     #expect(newAddressHazards("dos", "10.1.0.2", own: own + ["10.0.0.2"]).isEmpty, "a name")
     let missing = try #require(newAddressHazards("10.9.0.1", "10.9.0.2", own: own).first)
-    #expect(missing.contains("\"10.9.0.1\", which is not a local address"))
+    #expect(missing.contains("\"10.9.0.1\", which is not one of its addresses"))
     #expect(missing.contains("have 10.0.0.1 and 10.1.0.1; use 10.1.0.1, or"), "\(missing)")
     #expect(newAddressHazards("other", "10.1.0.2", own: own).count == 1, "a name of another host")
     let swapped = newAddressHazards("10.1.0.2", "10.1.0.1", own: own)
     #expect(
-      swapped.count == 2 && swapped.last?.contains("which is an address of this machine") == true)
+      swapped.count == 2 && swapped.last?.contains("which is an address of node 'uno'") == true)
   }
 
   /// Without an id in the file the daemon can derive the running node's id from its address.

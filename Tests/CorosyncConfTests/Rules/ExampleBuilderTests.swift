@@ -122,7 +122,7 @@ struct ExampleCase: CustomTestStringConvertible, CustomStringConvertible {
     case "key-file-missing": Self.machine(.unreadable("No such file or directory"))
     case "key-file-exposed": Self.machine(.bytes(256))
     case "read-differently", "link-without-interface", "config-version-missing",
-      "fenced-while-forming", "two-node-on-proxmox", "interface-without-link":
+      "fenced-while-forming", "two-node-on-proxmox", "interface-without-link", "dotted-node-name":
       RuleOptions(profile: .proxmox)
     case "differs-from-guide": RuleOptions(profile: .azure)
     default: RuleOptions()

@@ -76,7 +76,7 @@ struct FixTests {
   @Test(arguments: [
     "read-differently", "link-without-interface", "config-version-not-raised",
     "config-version-missing", "fenced-while-forming", "differs-from-guide", "two-node-on-proxmox",
-    "interface-without-link",
+    "interface-without-link", "dotted-node-name",
   ]) func aSuppressionOfARuleThatDidNotRunStays(rule: String) throws {
     let text = "# corosync-edit: ignore \(rule) reason\n" + goodFile
     let source = LintSource(name: "-", bytes: Array(text.utf8))

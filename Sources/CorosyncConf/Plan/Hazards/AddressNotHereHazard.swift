@@ -35,7 +35,7 @@ enum AddressNotHereHazard: HazardRule {
         if id == machine.node {
           return missing(address, link, of: old ?? node, machine, subject)
         }
-        return foreign(address, link, of: node)
+        return foreign(address, link, of: node, owner: before[machine.node])
       }
     }
   }
@@ -59,21 +59,21 @@ enum AddressNotHereHazard: HazardRule {
     let used = Set(subject.new.locations(in: nil, resolver).flatMap(\.addresses))
     let free = usable.filter { $0.family == family && !used.contains($0) }
     let have = usable.isEmpty ? "no address" : list(usable.map(\.description))
-    var advice = "configure the address on a local interface first"
+    var advice = "configure the address on one of its interfaces first"
     if !free.isEmpty { advice = "use \(list(free.map(\.description), "or")), or \(advice)" }
     return hazard(
-      "link \(link) of this node, \(node.quotedLabel), would use "
-        + "\"\(redacted(address.value))\", which is not a local address: the local interfaces have "
-        + "\(have)",
+      "link \(link) of \(node.quotedMention) would use \"\(redacted(address.value))\", "
+        + "which is not one of its addresses: its interfaces have \(have)",
       advice: advice, at: address.range)
   }
 
+  /// `owner` is the node of this machine, which has the address.
   private static func foreign(
-    _ address: Sourced<String>, _ link: LinkNumber, of node: Node
+    _ address: Sourced<String>, _ link: LinkNumber, of node: Node, owner: Node?
   ) -> Hazard {
     hazard(
       "link \(link) of \(node.quotedMention) would use \"\(redacted(address.value))\", "
-        + "which is an address of this machine",
-      advice: "use an address of that node", at: address.range)
+        + "which is an address of \(owner?.quotedMention ?? "another node")",
+      advice: "use an address of \(node.quotedMention)", at: address.range)
   }
 }

@@ -6,6 +6,10 @@ enum LinkAddressUnusableHazard: HazardRule {
   static let ids: [Hazard.ID] = [.linkAddressUnusable]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
+    unreachableAddresses(in: subject) + movesToMisreadAddresses(in: subject)
+  }
+
+  private static func unreachableAddresses(in subject: HazardSubject) -> [Hazard] {
     guard subject.new.nodes.count > 1 else { return [] }
     let known = Set(subject.old.nodes.flatMap(\.addresses.texts))
     return subject.new.nodes.flatMap { node in
@@ -16,6 +20,23 @@ enum LinkAddressUnusableHazard: HazardRule {
           "link \(link) of \(node.quotedMention) would use \"\(redacted(address.value))\", "
             + "\(kind) address that the other nodes can't reach",
           advice: "use an address of that node in the link's network", at: address.range)
+      }
+    }
+  }
+
+  /// Finds the moves to an address such as `10.10.8`, which has lost a number.
+  private static func movesToMisreadAddresses(in subject: HazardSubject) -> [Hazard] {
+    let before = subject.old.nodesByID
+    return subject.new.nodes.flatMap { node in
+      node.linkAddresses.filter(\.isOdd).compactMap { address -> Hazard? in
+        guard case .address(let meaning) = address.meaning, let id = node.id?.value,
+          let former = before[id]?.addresses[address.linkNumber]?.value,
+          IPOrHostName.read(former).meaning != address.meaning
+        else { return nil }
+        return hazard(
+          "link \(address.link) of \(node.quotedMention) would use "
+            + "\"\(redacted(address.value))\", which corosync reads as \(meaning)",
+          advice: "write the address as four numbers without leading zeros", at: address.range)
       }
     }
   }

@@ -20,9 +20,9 @@ enum LocalNodeRemovedHazard: HazardRule {
 
   private static func advice(on node: Node, _ subject: HazardSubject) -> String {
     guard subject.cluster?.quorum?.isQuorate == false else {
-      return "stop corosync on this node, then remove it from one of the remaining nodes"
+      return "stop corosync on \(node.quotedLabel), then remove it from one of the remaining nodes"
     }
-    let removal = "stop corosync on this node, then remove it from a node that has quorum"
+    let removal = "stop corosync on \(node.quotedLabel), then remove it from a node that has quorum"
     guard subject.changesOnlySharedFile, let name = node.name?.withoutSecret else { return removal }
     return "\(removal); if none has, this shows how to dissolve the cluster: "
       + "\(command: "corosync-edit node remove \(name) --stop --with-files --dry-run")"

@@ -161,7 +161,7 @@ extension RuleSet {
     LocalNodeMissingRule.self, NodeIDMissingRule.self, NodeIDNeedsIPv4Rule.self,
     DuplicateNodeIDRule.self, DuplicateNodeIDUnseenRule.self, NodeNameMissingRule.self,
     NodeUnnamedRule.self, DuplicateNodeNameRule.self, NodeNameUnusableRule.self,
-    TooManyNodesRule.self, ManyNodesRule.self, NodeListRepeatedRule.self,
+    DottedNodeNameRule.self, TooManyNodesRule.self, ManyNodesRule.self, NodeListRepeatedRule.self,
   ]
 
   private static let quorum: [any Rule.Type] = [

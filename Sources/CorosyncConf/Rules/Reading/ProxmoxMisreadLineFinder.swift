@@ -91,6 +91,10 @@ struct ProxmoxMisreadLineFinder {
 
   /// Returns the reason why the first word of a key's line is not its name with a colon.
   private func fault(beforeValueOf line: Line) -> Fault {
+    // Such a line is mostly a command that was meant for the editor, such as `:wq`.
+    if document[line.content].first(where: { !$0.isBlank }) == .colon {
+      return .unreadable("a line that begins with a colon", instead: "remove the line")
+    }
     if let fault = Self.fault(ofName: document[line.name]) { return fault }
     let between = document[line.name.upperBound..<line.value.lowerBound]
     if between.first?.isBlank == true {

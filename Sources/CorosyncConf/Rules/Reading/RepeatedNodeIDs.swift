@@ -84,7 +84,7 @@ struct RepeatedNodeIDs: Sendable {
     return Finding(
       range: candidate.range,
       message: "node id \(candidate.id)\(made) is already used by "
-        + "\(other.node.quotedMention); give this node a nodeid that has never been used",
+        + "\(other.node.quotedMention); use a nodeid that has never been used",
       note: Diagnostic.Note(at: other.range, "first used here"), isSeen: isSeen)
   }
 }

@@ -88,6 +88,7 @@ enum RuleReach {
       node-name-unusable device-value-refused unknown-key misplaced-key unknown-section
       reserved-key dotted-key value-ignored value-cut config-version-signed load-test-start
       address-invalid interface-address-invalid address-unusable value-ends-daemon
+      dotted-node-name
       """
     ),
     (.release, "retired-key retired-section member-section key-newer-than-release"),

@@ -223,7 +223,8 @@ extension ChangePlan {
   static func linkSteps(of edit: PreparedEdit) throws(SafeEditError) -> Migration? {
     guard edit.plan.isImpossibleInOneReload, let planned = edit.plan.migration else { return nil }
     // An error in the new file is the better reason: a failed step may name a temporary link.
-    if case .failure = planned, !edit.objections.findings.isEmpty { return nil }
+    let hasError = !edit.objections.findings.isEmpty || edit.objections.hazards.hasWrongAddress
+    if case .failure = planned, hasError { return nil }
     let migration = try rethrowing(planned.get(), as: SafeEditError.migration)
     return migration.steps.count > 1 ? migration : nil
   }

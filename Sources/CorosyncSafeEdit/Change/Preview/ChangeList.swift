@@ -45,3 +45,13 @@ struct ChangeList {
     return effects
   }
 }
+
+extension PreparedEdit {
+  /// The labels of the keys that the change sets, and that corosync does not know.
+  package var ignoredKeys: [String] {
+    plan.steps.compactMap { step in
+      let isUnknown = Catalogue.key(for: step.change.key)?.isWildcard ?? true
+      return step.effect == .none && isUnknown && step.change.new != nil ? step.change.label : nil
+    }
+  }
+}

@@ -82,8 +82,9 @@ extension CheckDescription {
     CheckDescription(
       .keyNotRead,
       """
-      corosync ignores the new key, which resembles a known one: it is misspelled or in the wrong \
-      section.
+      corosync ignores the new key, which resembles a known one: it is misspelled, has a suffix, \
+      is in the wrong section, or is in a new section that has the name of a node. Other unknown \
+      keys are accepted, because other programs may read them.
       """),
     CheckDescription(
       .hashWithoutCipher,
@@ -104,7 +105,8 @@ extension CheckDescription {
       .linkAddressUnusable,
       """
       A new link address is a loopback, multicast, broadcast, unspecified or IPv6 link-local \
-      address, which the other nodes can't reach.
+      address, which the other nodes can't reach. Or a link moves to an address that is easily \
+      misread, such as 10.10.8.
       """),
     CheckDescription(
       .linkPortChanged,
@@ -165,6 +167,12 @@ extension CheckDescription {
       """
       The members have too few votes after the change. If you override this, the change succeeds \
       without quorum.
+      """),
+    CheckDescription(
+      .nodeLosesGuests,
+      """
+      On Proxmox VE, a new node name contains a dot, so the node would not find its guests. Force \
+      this only for a machine that just votes.
       """),
     CheckDescription(
       .renamedWithHA,

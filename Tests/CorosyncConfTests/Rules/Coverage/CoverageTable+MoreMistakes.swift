@@ -273,6 +273,10 @@ extension CoverageTable {
       ExampleBuilder.with { $0.head = ["# Buero"] },
       options: RuleOptions(profile: .pcs), latin1: true),
     CoverageRow(
+      of: "dotted-node-name", ExampleBuilder.with { $0.nodes[2][0] = "name: tres.example.com" },
+      ExampleBuilder.with { $0.nodes[2][0] = "name: tres-example" },
+      options: RuleOptions(profile: .proxmox)),
+    CoverageRow(
       of: "two-node-on-proxmox",
       ExampleBuilder.with {
         $0.nodes.removeLast()
