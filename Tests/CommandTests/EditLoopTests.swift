@@ -15,10 +15,10 @@ import Testing
 
   /// Runs `edit` to its end, and types one of the `answers` at each of its questions.
   @discardableResult
-  private func edit(with editor: String, answering answers: String..., status: Int32) throws
-    -> String
-  {
-    let terminal = try terminal(bench.words(["edit"]), editor: editor)
+  private func edit(
+    with editor: String, options: [String] = [], answering answers: String..., status: Int32
+  ) throws -> String {
+    let terminal = try terminal(bench.words(["edit"] + options), editor: editor)
     for answer in answers {
       try terminal.expect("? [")
       try terminal.type(answer)
@@ -57,20 +57,68 @@ import Testing
   }
 
   @Test func `a copy with a lost brace is merged once it is corrected`() throws {
-    try edit(with: "sed -i -e s/3000/5000/ -e '10s/}/#!/'", answering: "q", status: 1)
+    try edit(with: "sed -i -e s/3000/5000/ -e '10s/}/#!/'", answering: "n", status: 1)
     #expect(try bench.run("set", "totem.join", "60", "--yes").status == 0)
-    try edit(with: "sed -i 's/#!/}/'", answering: "c", "m", "y", status: 0)
+    try edit(with: "sed -i 's/#!/}/'", answering: "c", "y", "y", status: 0)
     #expect(try value("totem.token") == "5000\n" && value("totem.join") == "60\n")
   }
 
-  @Test func `only d discards a saved edit`() throws {
+  @Test func `only r removes a saved edit`() throws {
     try edit(with: "sed -i s/3000/5000/", answering: "", status: 1)
     try edit(with: "true", answering: "nope", "n", status: 1)
     try edit(with: "true", answering: "\u{04}", status: 1)
     try edit(with: "true", answering: "", status: 0)
+    let screen = try edit(with: "true", answering: "d", "n", status: 1)
+    #expect(screen.contains(/seconds? old: set totem.token\r\n/), "\(screen)")
+    #expect(screen.contains("+    token: 5000"), "\(screen)")
     #expect(try copies().count == 1)
-    try edit(with: "true", answering: "d", status: 0)
+    try edit(with: "true", answering: "r", status: 0)
     #expect(try copies().isEmpty && value("totem.token") == "3000\n")
+  }
+
+  @Test func `a dry run removes no saved edit`() throws {
+    try edit(with: "sed -i s/token/tokn/", answering: "n", status: 1)
+    let screen = try edit(
+      with: "true", options: ["--dry-run"], answering: "r", "c", "r", "n", status: 1)
+    #expect(!screen.contains("r to remove"), "\(screen)")
+    #expect(try copies().count == 1)
+  }
+
+  /// Moves the line with the name of each node below its nodeid.
+  private static let reordering = "sed -i -e '/\\tname:/{h;d}' -e '/nodeid:/G'"
+  private static let reordered = "\t\tnodeid: 2\n\t\tname: dos\n"
+
+  private func savedTexts() throws -> [String] {
+    try copies().map { try CommandFile.text("\(bench.state)/candidates/\($0)/corosync.conf") }
+  }
+
+  @Test func `a continued edit keeps its order of lines`() throws {
+    try edit(with: Self.reordering, answering: "n", status: 1)
+    #expect(try bench.run("set", "totem.join", "60", "--yes").status == 0)
+    try edit(with: "true", answering: "c", "y", status: 0)
+    #expect(try bench.text().contains(Self.reordered) && value("totem.join") == "60\n")
+    #expect(try copies().isEmpty)
+  }
+
+  @Test func `if both sides have changed the layout, the former copy stays`() throws {
+    try edit(with: Self.reordering, answering: "n", status: 1)
+    let theirs = CommandBench.content("    provider", "  provider")
+    try CommandFile.write(Array(theirs.utf8), to: bench.live)
+    let screen = try edit(with: "true", answering: "c", status: 0)
+    #expect(screen.contains("that edit stays saved in:"), "\(screen)")
+    #expect(try savedTexts().map { $0.contains(Self.reordered) } == [true])
+    #expect(try bench.text() == theirs)
+  }
+
+  @Test func `a copy outlasts a merge by apply that drops its order of lines`() throws {
+    try edit(with: "\(Self.reordering) -e s/3000/5000/", answering: "n", status: 1)
+    #expect(try bench.run("set", "totem.join", "60", "--yes").status == 0)
+    let copy = try "\(bench.state)/candidates/\(#require(copies().first))/corosync.conf"
+    let applied = try bench.run("apply", copy, "--merge", "--yes")
+    #expect(applied.errors.contains("that edit stays saved in: \(copy)"), "\(applied)")
+    try edit(with: "true", answering: "c", "y", status: 0)
+    #expect(try bench.text().contains(Self.reordered) && value("totem.token") == "5000\n")
+    #expect(try copies().isEmpty)
   }
 
   @Test func `unsaved text of an earlier editor outlasts the continued edit`() throws {

@@ -65,11 +65,11 @@ import Testing
     let terminal = try terminal("edit", editor: link)
     for start in ["arguments: /", "arguments: \(option)/"] {
       try terminal.expect(start)
-      try terminal.expect("[e/d/q/r]")
-      try terminal.type("e")
+      try terminal.expect("Edit the copy again")
+      try terminal.type("y")
     }
-    try terminal.expect("[e/d/q/r]")
-    try terminal.type("q")
+    try terminal.expect("Edit the copy again")
+    try terminal.type("n")
     #expect(try terminal.end() == 1)
   }
 
@@ -77,15 +77,15 @@ import Testing
     let before = try bench.identity()
     let terminal = try terminal("edit", editor: try editorInTwoSteps())
     try terminal.expect("error: value \"many\"")
-    try terminal.expect("[e/d/q/r]")
+    try terminal.expect("Edit the copy again")
     try terminal.type("d")
     try terminal.expect("-    token: 3000")
     try terminal.expect("+    token: many")
-    try terminal.expect("[e/d/q/r]")
+    try terminal.expect("Edit the copy again")
     try terminal.type("what?")
-    try terminal.expect("[e/d/q/r]")
+    try terminal.expect("Edit the copy again")
     #expect(try bench.identity() == before)
-    try terminal.type("e")
+    try terminal.type("y")
     try terminal.expect("totem.token: 3000 -> 5000")
     try terminal.expect("[y/N]")
     #expect(try bench.identity() == before)
@@ -97,7 +97,7 @@ import Testing
 
   @Test func removesAFaultyCopyOnRequest() throws {
     let terminal = try terminal("edit", editor: try editorInTwoSteps())
-    try terminal.expect("[e/d/q/r]")
+    try terminal.expect("Edit the copy again")
     try terminal.type("r")
     #expect(try terminal.end() == 1 && !terminal.screen.contains("saved"), "\(terminal.screen)")
     #expect(try CommandFile.names(in: "\(bench.state)/candidates").isEmpty)
@@ -106,8 +106,8 @@ import Testing
   @Test func keepsAFaultyCopyOnRequest() throws {
     let before = try bench.identity()
     let terminal = try terminal("edit", editor: try editorInTwoSteps())
-    try terminal.expect("[e/d/q/r]")
-    try terminal.type("q")
+    try terminal.expect("Edit the copy again")
+    try terminal.type("n")
     try terminal.expect("your edits are saved in: \(bench.state)/candidates/")
     #expect(try terminal.end() == 1, "\(terminal.screen)")
     #expect(try bench.identity() == before)
@@ -131,8 +131,8 @@ import Testing
   @Test func mergesWhatTwoPersonsChanged() throws {
     let terminal = try terminal("edit", editor: try slowEditor("s/demo/other/"))
     try terminal.expect("+ 4:     cluster_name: other")
-    try terminal.expect("[m/e/q]")
-    try terminal.type("m")
+    try terminal.expect("Merge both")
+    try terminal.type("y")
     try terminal.expect("totem.token: 3000 -> 5000")
     try terminal.expect("[y/N]")
     try terminal.type("y")
@@ -147,10 +147,10 @@ import Testing
   @Test(arguments: [("f", "4000"), ("y", "5000")])
   func asksWhereTwoPersonsChangedTheSame(answer: String, token: String) throws {
     let terminal = try terminal("edit", "-y", editor: try slowEditor("s/3000/4000/;s/demo/other/"))
-    try terminal.expect("[m/e/q]")
-    try terminal.type("m")
+    try terminal.expect("Merge both")
+    try terminal.type("y")
     try terminal.expect(#""totem.token" is "4000" in the file and "5000" in yours"#)
-    try terminal.expect("[f/y/q]")
+    try terminal.expect("Use your value")
     try terminal.type(answer)
     #expect(try terminal.end() == 0, "\(terminal.screen)")
     #expect(try bench.run("get", "totem.token").output == "\(token)\n")
@@ -159,8 +159,8 @@ import Testing
 
   @Test func editsAgainFromTheNewContentAndKeepsWhatWasTyped() throws {
     let terminal = try terminal("edit", "-y", editor: try slowEditor("s/demo/other/"))
-    try terminal.expect("[m/e/q]")
-    try terminal.type("e")
+    try terminal.expect("Merge both")
+    try terminal.type("s")
     try terminal.expect("your edits are saved in: ")
     #expect(try terminal.end() == 0, "\(terminal.screen)")
     #expect(try bench.run("get", "totem.token").output == "5000\n")
@@ -245,7 +245,7 @@ import Testing
   @Test func namesTheCopyWhereCtrlCEndsItAtAQuestion() throws {
     let before = try bench.identity()
     let terminal = try terminal("edit", editor: try editorInTwoSteps())
-    try terminal.expect("[e/d/q/r]")
+    try terminal.expect("Edit the copy again")
     try terminal.press(control: "c")
     try terminal.expect("nothing was written")
     try terminal.expect("your edits are saved in: \(bench.state)/candidates/")
@@ -279,7 +279,7 @@ import Testing
     #expect(try bench.run("recover").output.contains("to continue or discard it: "))
     let last = try terminal("edit")
     try last.expect("[Y/n]")
-    try last.type("d")
+    try last.type("r")
     #expect(try last.end() == 0, "\(last.screen)")
     #expect(try CommandFile.names(in: "\(bench.state)/candidates").isEmpty)
   }

@@ -308,6 +308,10 @@ extension SafeEditError {
 }
 
 extension Console {
+  func showDiff(from old: [UInt8], to new: [UInt8]) {
+    complain(colored: UnifiedDiff(from: old, to: new).lines.map(ColoredLine.init(ofDiff:)))
+  }
+
   func showChanges(from base: [UInt8], to live: [UInt8]) {
     complain("changes made in the meantime:")
     complain(LineDifference(from: base, to: live).lines)

@@ -17,6 +17,7 @@ struct ApplyCommand: ChangingCommand {
 
         corosync-edit apply new.conf --dry-run
         corosync-edit apply new.conf --base old.conf --merge
+        corosync-edit restore last    # undo the last change
       """)
 
   @Argument(help: "The prepared file; - reads the standard input.", completion: .file())
@@ -76,12 +77,13 @@ struct ApplyCommand: ChangingCommand {
     frontEnd.versionRole = owned ? .ignored : .age
     let bytes = try InputReader.read(candidate)
     let baseContent = owned ? nil : try baseBytes(target)
+    let former = try? target.store.read().bytes
     let source = UserFile(name: candidate == "-" ? "standard input" : candidate, bytes: bytes)
     do {
       if merge {
         // The merged content has the line numbers of the candidate only if nobody else has changed
         // the live file.
-        let isFresh = baseContent == (try? target.store.read().bytes)
+        let isFresh = baseContent == former
         try frontEnd.run(
           .operations([try merging(bytes, baseContent, target)]), from: isFresh ? source : nil)
       } else {
@@ -94,16 +96,30 @@ struct ApplyCommand: ChangingCommand {
       }
       throw error.exitStatus.code
     }
-    if !change.dryRun, change.output == nil { removeKeptCopy(target) }
+    if !change.dryRun, change.output == nil {
+      removeKeptCopy(target, mergedWith: merge ? former : nil)
+    }
   }
 
-  /// Removes the candidate if it is a copy that `edit` kept, unless it may still get more text.
-  private func removeKeptCopy(_ target: TargetFile) {
-    for copy in UnfinishedEditCopy.all(in: target)
-    where copy.path == candidate && !copy.mayGetMoreText {
-      let folder = FilePath(candidate).removingLastComponent()
-      UnfinishedEditCopy.removeIfChangeIsFinal(folder, in: target)
+  /// Removes the candidate if it is a copy that `edit` kept, unless it has more than was applied.
+  ///
+  /// `former` is the content of the live file before a merge; nil without one.
+  private func removeKeptCopy(_ target: TargetFile, mergedWith former: [UInt8]?) {
+    let copies = UnfinishedEditCopy.all(in: target)
+    guard let copy = copies.first(where: { $0.path == candidate }), !copy.mayGetMoreText else {
+      return
     }
+    if let former {
+      guard let (base, text) = try? copy.contents(), let merged = try? target.store.read().bytes
+      else { return }
+      let lost = LinesLostInMerge(
+        of: Document(text), in: Document(merged), base: Document(base), other: Document(former))
+      guard lost.isEmpty else {
+        return console.complain(lost.notice(aboutCopyAt: candidate) + [copy.wayToContinue])
+      }
+    }
+    let folder = FilePath(candidate).removingLastComponent()
+    UnfinishedEditCopy.removeIfChangeIsFinal(folder, in: target)
   }
 
   private func merging(

@@ -44,10 +44,10 @@ extension MovingClusterTests {
       let original = try unversioned(lab.commonFile())
 
       let first = try start("edit")
-      try first.expect("[e/d/q/r]")
+      try first.expect("Edit the copy again")
       #expect(first.screen.ranges(of: "error:").count == 1, "\(first.screen)")
       #expect(first.screen.contains("tokn: 5000\r\n") && first.screen.contains("^^^^"))
-      try first.type("e")
+      try first.type("y")
       try expectQuestionBelowAddresses(on: first, from: 0, to: 1)
       try first.type("n")
       #expect(try first.end() == 1, "\(first.screen)")

@@ -54,6 +54,21 @@ public final class CommandTerminal {
     }
   }
 
+  /// Waits until the program asks something, and returns the new text; nil if it ends instead.
+  ///
+  /// A question ends with its answers in brackets, and a space.
+  public func nextQuestion(within limit: Duration = .seconds(60)) throws -> String? {
+    let deadline = ContinuousClock.now + limit
+    while !bytes[position...].suffix(2).elementsEqual("] ".utf8) {
+      guard try readMore() else { return nil }
+      guard ContinuousClock.now < deadline else {
+        throw CommandFailure("no question appeared; the screen has \"\(screen)\"")
+      }
+    }
+    defer { position = bytes.endIndex }
+    return String(decoding: bytes[position...], as: UTF8.self)
+  }
+
   /// Types a line.
   public func type(_ line: String) throws {
     let bytes = Array("\(line)\n".utf8)

@@ -1,14 +1,14 @@
-import CorosyncConf
+package import CorosyncConf
 
 /// The difference between two files in a few words, without any values.
-struct ChangeSummary {
+package struct ChangeSummary {
   /// The number of actions that are named; the rest is only counted.
   private static let limit = 2
 
   /// Such as `move link 0` or `set totem.token`; links and nodes come before keys.
   private let actions: [String]
 
-  init(from old: Configuration, to new: Configuration) {
+  package init(from old: Configuration, to new: Configuration) {
     let moved = old.links(movedIn: new)
     let movedKeys = moved.map { ".ring\($0)_addr" }
     let items = ConfigurationDifference(from: old, to: new).items.filter { item in
@@ -22,7 +22,7 @@ struct ChangeSummary {
   }
 
   /// Nil if neither settings nor comments differ.
-  var text: String? {
+  package var text: String? {
     if actions.isEmpty { return nil }
     guard actions.count > Self.limit else { return actions.joined(separator: ", ") }
     return "\(actions[0]) and \(actions.count - 1) more"

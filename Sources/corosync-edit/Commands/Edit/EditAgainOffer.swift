@@ -14,8 +14,7 @@ final class EditAgainOffer: Sendable {
   func agrees(to question: String, on console: Console) -> Bool {
     // This comes first, because Ctrl-C and a lost terminal are no consent either.
     copy.record(.declined, applies: true)
-    let answer = console.answer(
-      to: "\(question.dropLast()) (or e to edit again)?", others: ["edit"])
+    let answer = console.answer(to: String(question.dropLast()), or: [.edit], usual: .no)
     copy.record(.declined, applies: answer != .yes)
     if case .other = answer { isTaken.withLock { $0 = true } }
     return answer == .yes

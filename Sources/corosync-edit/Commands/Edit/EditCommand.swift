@@ -12,6 +12,9 @@ struct EditCommand: ChangingCommand {
       can go back to the editor after an error, and from the plan. Your text is never lost: the \
       next "edit" offers to continue a copy that was not applied. config_version is raised \
       automatically. If you change the addresses of a link, the steps are shown, and you are asked.
+
+        corosync-edit edit
+        corosync-edit edit --file other.conf
       """)
 
   @OptionGroup var options: AllChangeOptions
@@ -25,6 +28,9 @@ struct EditCommand: ChangingCommand {
     case saved
   }
 
+  /// The answers that show or remove a copy; a dry run removes nothing.
+  private var choicesForCopy: [EditChoice] { change.dryRun ? [.diff] : [.diff, .remove] }
+
   func run() throws {
     let target = try TargetFile(files, console, for: change)
     var frontEnd = ChangeFrontEnd(target, change)
@@ -33,7 +39,7 @@ struct EditCommand: ChangingCommand {
     frontEnd.offersMethods = true
     let editor = try Invocation.current.textEditor()
     try refuseDuringSeries(frontEnd)
-    let saved = try SavedEditChoice(target: target).copyToContinue()
+    let saved = try SavedEditChoice(target: target, choices: choicesForCopy).copyToContinue()
     let draft = saved == nil ? try fileToComplete(frontEnd) : nil
     var copy = try saved ?? WorkingCopy(of: target.store.read().bytes, with: draft, in: target)
     frontEnd.signals = StopSignals(target, finalLines: finalLines(copy))
@@ -192,18 +198,13 @@ struct EditCommand: ChangingCommand {
   /// Asks the user what to do; returns if the user wants to edit again, and throws to stop.
   private func askWhatToDo(with copy: WorkingCopy, _ bytes: [UInt8]) throws {
     while true {
-      switch console.ask(
-        "(e)dit again, show (d)iff, (q)uit and keep the copy, (r)emove it? [e/d/q/r]")
-      {
-      case "", "e": return
-      case "d":
-        let lines = UnifiedDiff(from: copy.original, to: bytes).lines
-        console.complain(colored: lines.map(ColoredLine.init(ofDiff:)))
-      case "r":
+      switch console.answer(to: "Edit the copy again", or: choicesForCopy, usual: .yes) {
+      case .yes: return
+      case .other(.diff): console.showDiff(from: copy.original, to: bytes)
+      case .other(.remove):
         copy.remove()
         throw CommandError(.refused, "nothing was written, and the copy is removed")
-      case nil, "q", "s": throw CommandError(.refused, "nothing was written")
-      default: continue
+      case .no, .other: throw CommandError(.refused, "nothing was written")
       }
     }
   }

@@ -37,13 +37,32 @@ struct UnfinishedEditCopy: Encodable {
   /// The command that offers to continue or discard the copy.
   private let edit: ShellCommand
 
+  /// The time since the copy was last saved; nil if that is not known.
+  private let age: Duration?
+
   /// True if an editor still has the copy open, or has left unsaved text for it.
   var mayGetMoreText: Bool { isOpen || !unsaved.isEmpty }
 
-  /// The place of the copy, and of any unsaved text.
+  /// The place of the copy, its age and summary, and the place of any unsaved text.
   var whereabouts: [String] {
     if isOpen { return ["someone is editing the file: \(escaped(path))"] }
-    return ["an earlier edit is saved in: \(escaped(path))"] + linesOfUnsaved.map { "  \($0)" }
+    let details = [ageAndChanges].compactMap(\.self) + linesOfUnsaved
+    return ["an earlier edit is saved in: \(escaped(path))"] + details.map { "  \($0)" }
+  }
+
+  /// Such as `3 days old: set totem.token`; nil if the copy can't be read.
+  private var ageAndChanges: String? {
+    guard let age, let (baseBytes, copyBytes) = try? contents() else { return nil }
+    let copy = Document(copyBytes)
+    let summary = ChangeSummary(from: Configuration(Document(baseBytes)), to: Configuration(copy))
+    // After a lost brace, the keys are not the ones that were meant.
+    let changes = copy.isWellFormed ? summary.text ?? "no setting changes" : "has syntax errors"
+    return "\(age.roughly) old: \(changes)"
+  }
+
+  /// Reads the file from which the copy was made, and the copy.
+  func contents() throws -> (base: [UInt8], copy: [UInt8]) {
+    (try InputReader.read("\(path).base"), try InputReader.read(path))
   }
 
   /// The ``whereabouts``, and the ways to go on.
@@ -61,7 +80,7 @@ struct UnfinishedEditCopy: Encodable {
   /// Returns the ways to go on; `refusal` is that of the copy's content, nil if none is known.
   func advice(after refusal: SafeEditError?) -> [String] { linesOfUnsaved + ways(after: refusal) }
 
-  private var wayToContinue: String { "to continue or discard it: \(edit)" }
+  var wayToContinue: String { "to continue or discard it: \(edit)" }
 
   private func ways(after refusal: SafeEditError?) -> [String] {
     if case .refused(let edit) = refusal, let method = edit.missingMethod {
@@ -138,6 +157,8 @@ extension UnfinishedEditCopy {
     path = copy.string
     isOpen = Self.isLocked(folder, on: target.disk)
     unsaved = Self.filesOfEditor(among: names.map(\.string), beside: copy)
+    let saved = try? target.disk.status(at: copy).modified
+    age = saved.map { .seconds(target.store.clock.now().secondsSince1970) - $0 }
     isRefused = Self.has(.refused, on: copy)
     isDeclined = Self.has(.declined, on: copy)
     var options: [String] = []
@@ -169,25 +190,22 @@ extension UnfinishedEditCopy {
   /// Returns the text by which a content with a verdict is recognized.
   static func mark(of content: [UInt8]) -> [UInt8] { Array(Checksum(content).text.utf8) }
 
-  /// True if the live file has all that was typed in the copy, comments included.
+  /// True if the live file has all that was typed in the copy, comments and layout included.
   private func isApplied(in target: TargetFile) -> Bool {
     if mayGetMoreText { return false }
-    guard let copyBytes = try? InputReader.read(path),
-      let baseBytes = try? InputReader.read("\(path).base"),
+    guard let (baseBytes, copyBytes) = try? contents(),
       let liveBytes = try? target.store.read().bytes
     else { return false }
     let live = Document(liveBytes, release: target.release)
     let copy = live.withContent(copyBytes)
     if copy.unversionedBytes == live.unversionedBytes { return true }
 
-    // The live file has other changes too. The copy is applied if merging it would change nothing.
-    // But a merge sees only keys, so it says nothing about comments or rearranged lines.
+    // The live file has other changes too. The copy is applied if merging it would change nothing,
+    // and would lose nothing.
     let base = live.withContent(baseBytes)
-    let changesKeys = !Plan(from: Configuration(base), to: Configuration(copy)).items.isEmpty
-    let typedComments = Set(copy.comments).subtracting(base.comments)
-    guard changesKeys, typedComments.isSubset(of: live.comments) else { return false }
     let merged = try? MergeChanges(from: base, to: copy).apply(to: live)
     return merged?.bytes == liveBytes
+      && LinesLostInMerge(of: copy, in: live, base: base, other: live).isEmpty
   }
 
   /// True if the copy differs from its base, the file from which it was made, or has unsaved text.
@@ -213,5 +231,15 @@ extension UnfinishedEditCopy {
     guard let directory = try? disk.open(folder, for: .directory) else { return false }
     defer { disk.close(directory) }
     return (try? disk.tryLock(directory, shared: true)) == false
+  }
+}
+
+extension Duration {
+  /// The duration in its largest unit, such as `3 days`.
+  fileprivate var roughly: String {
+    let seconds = Int(max(components.seconds, 0))
+    let units = [("day", 86400), ("hour", 3600), ("minute", 60)]
+    for (unit, length) in units where seconds >= length { return counted(seconds / length, unit) }
+    return counted(seconds, "second")
   }
 }

@@ -1,6 +1,7 @@
 import CorosyncConf
 import CorosyncSafeEdit
 import CorosyncStore
+import SystemPackage
 
 /// Brings the changes that others have made meanwhile into the user's copy.
 struct WorkingCopyRebaser {
@@ -24,17 +25,16 @@ struct WorkingCopyRebaser {
     console.showChanges(from: copy.original, to: live)
     console.complain("error: the file was changed by someone else while you edited it")
     while console.isInteractive {
-      switch console.ask("(m)erge both, (e)dit the new file, or (q)uit and keep the copy? [m/e/q]")
-      {
-      case "m":
+      switch console.answer(to: "Merge both", or: [.diff, .start], usual: .yes) {
+      case .yes:
         if try merge(&copy, with: live) { return .merged }
-      case "e":
+      case .other(.diff): console.showDiff(from: copy.original, to: try copy.read())
+      case .other(.start):
         let former = copy
         copy = try WorkingCopy(of: live, in: target)
         former.keep()
         return .current
-      case nil, "q", "s": throw CommandError(.refused, "nothing was written")
-      default: continue
+      case .no, .other: throw CommandError(.refused, "nothing was written")
       }
     }
     throw CommandError(.refused, "nothing was written")
@@ -53,23 +53,46 @@ struct WorkingCopyRebaser {
   }
 
   /// Replaces the copy with one that has the changes of both sides; returns false if there is none.
+  ///
+  /// The former copy stays if the new one lacks some of its work.
   private func merge(_ copy: inout WorkingCopy, with live: [UInt8]) throws -> Bool {
-    guard let bytes = try merged(copy, with: live) else { return false }
+    let (base, mine, theirs) = (document(copy.original), document(try copy.read()), document(live))
+    guard var merged = try merged(mine, into: theirs, base: base) else { return false }
+    var lost = LinesLostInMerge(of: mine, in: merged, base: base, other: theirs)
+    if !lost.isEmpty, let reversed = mergedKeepingLayout(of: mine, with: theirs, base: base) {
+      merged = reversed
+      lost = LinesLostInMerge(of: mine, in: merged, base: base, other: theirs)
+    }
     let former = copy
-    copy = try WorkingCopy(of: live, with: bytes, in: target)
-    former.removeAsReplaced()
+    copy = try WorkingCopy(of: live, with: merged.bytes, in: target)
+    if lost.isEmpty {
+      former.removeAsReplaced()
+    } else {
+      console.complain(lost.notice(aboutCopyAt: former.path.string))
+    }
     return true
   }
 
-  /// Merges the user's changes with those in the live file; nil if they can't be merged.
+  /// Merges the changes of others into the user's text; nil if that would lose any of their work.
+  private func mergedKeepingLayout(of mine: Document, with theirs: Document, base: Document)
+    -> Document?
+  {
+    guard let merged = try? MergeChanges(from: base, to: theirs).apply(to: mine),
+      LinesLostInMerge(of: theirs, in: merged, base: base, other: mine).isEmpty
+    else { return nil }
+    guard let version = Configuration(theirs).totem.configVersion?.value else { return merged }
+    return try? SetConfigVersion(version).apply(to: merged)
+  }
+
+  /// Merges the user's changes into the live file; nil if they can't be merged.
   ///
   /// The user decides about conflicts.
-  private func merged(_ copy: WorkingCopy, with live: [UInt8]) throws -> [UInt8]? {
-    var merge = MergeChanges(from: document(copy.original), to: document(try copy.read()))
+  private func merged(_ mine: Document, into live: Document, base: Document) throws -> Document? {
+    var merge = MergeChanges(from: base, to: mine)
     // After conflicts, the merge is tried again with the user's choices.
     while true {
       do throws(EditError) {
-        return try merge.apply(to: document(live)).bytes
+        return try merge.apply(to: live)
       } catch {
         guard case .conflicts(let conflicts) = error else {
           console.complain("error: \(error)")
@@ -82,15 +105,24 @@ struct WorkingCopyRebaser {
 
   private func choose(_ conflict: MergeConflict) throws -> MergeChanges.Side {
     console.complain("\(conflict)")
-    while true {
-      switch console.ask("Keep the (f)ile's value, use (y)ours, or (q)uit? [f/y/q]") {
-      case "f": return .theirs
-      case "y": return .mine
-      case nil, "q": throw CommandError(.refused, "nothing was written")
-      default: continue
-      }
+    switch console.answer(to: "Use your value", or: [.file], usual: .no) {
+    case .yes: return .mine
+    case .other: return .theirs
+    case .no: throw CommandError(.refused, "nothing was written")
     }
   }
 
   private func document(_ bytes: [UInt8]) -> Document { Document(bytes, release: target.release) }
+}
+
+extension LinesLostInMerge {
+  /// Returns the lines that say why a copy stays after a merge.
+  func notice(aboutCopyAt path: String) -> [String] {
+    guard let first = numbers.first else { return [] }
+    return [
+      "note: the merge lacks a part of your edit, first at line \(first): it carries over neither "
+        + "the order and spacing of lines, nor values that lose a conflict",
+      "that edit stays saved in: \(escaped(path))",
+    ]
+  }
 }
