@@ -45,13 +45,15 @@ struct JobReporter {
 
   /// Prepares a job, runs it, and prints its result and what is left to do.
   ///
-  /// The default `question` is that of a restart.
-  func perform(_ job: ClusterJob, asking question: String? = nil) throws {
+  /// The default `question` is that of a restart. `repeatsTasks` is false for a job whose result has
+  /// its tasks as warnings.
+  func perform(_ job: ClusterJob, asking question: String? = nil, repeatsTasks: Bool = true) throws
+  {
     let work = try refusing(runner.prepareWork(for: job))
     let plan = try confirm(work, asking: question)
     let outcome = try run(work)
     try printer.show(outcome)
-    if outcome.result == .done { printer.console.note(leftToDo: plan.afterwards) }
+    if outcome.result == .done, repeatsTasks { printer.console.note(leftToDo: plan.afterwards) }
   }
 
   /// Checks a job, shows what it will do and asks; ends the command if it must not run.

@@ -16,6 +16,7 @@ extension MovingClusterTests {
       "  traffic   on temporary link 1 meanwhile, then on link 0",
       "  ports     UDP 5406 for temporary link 1 on the new addresses",
       "            UDP 5407 for temporary link 2 on the old addresses",
+      "  token     timeout drops from 3650 ms to 3000 ms while link 0 is absent",
       "steps, each verified on all nodes:",
     ]
 

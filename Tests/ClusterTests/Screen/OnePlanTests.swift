@@ -124,13 +124,20 @@ import Testing
   }
 
   /// Returns a plan as it stands above a question, where more than four tasks take one line.
+  ///
+  /// So do the tasks after a move, which in a lab always goes to another interface.
   private static func foldingLongTaskList(in plan: [Substring]) -> [Substring] {
     let heading = "to do after the change"
     let count = tasks(in: plan, headed: heading).count
-    guard count > 4, let start = plan.firstIndex(where: { $0.hasPrefix(heading) }) else {
-      return plan
-    }
-    let summary: Substring = "\(heading): \(count) tasks, listed at the end and by --dry-run"
+    guard let start = plan.firstIndex(where: { $0.hasPrefix(heading) }) else { return plan }
+    let isOfMove = plan[start].hasSuffix("if the old addresses go away:")
+    guard isOfMove || count > 4 else { return plan }
+    let summary: Substring =
+      if isOfMove {
+        "\(heading): nothing while the old addresses stay (see --dry-run)"
+      } else {
+        "\(heading): \(count) tasks, listed at the end and by --dry-run"
+      }
     return plan[..<start] + [summary] + plan[start...].drop { !$0.isEmpty }
   }
 

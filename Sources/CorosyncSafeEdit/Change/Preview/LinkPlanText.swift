@@ -77,8 +77,19 @@ struct LinkPlanText {
       let place = plan.movedLinks.isEmpty ? "" : " on \(addresses)"
       return ShownPlan.Effect("ports", "UDP \(link.port) for temporary link \(link.number)\(place)")
     }
-    guard let traffic else { return ports }
-    return [ShownPlan.Effect("traffic", traffic)] + lossOfRedundancy + ports
+    guard let traffic else { return ports + shorterToken }
+    return [ShownPlan.Effect("traffic", traffic)] + lossOfRedundancy + ports + shorterToken
+  }
+
+  /// An effect if link 0 is absent for a step, so that corosync adds no `token_coefficient`.
+  private var shorterToken: [ShownPlan.Effect] {
+    guard plan.replacedLinks.contains(.lowest) else { return [] }
+    let usual = min(edit.live.timers.token, edit.candidate.timers.token)
+    let ofSteps = edit.intermediateContents.map { Configuration(Document($0)).timers.token }
+    guard let shortest = ofSteps.min(), shortest < usual else { return [] }
+    return [
+      ShownPlan.Effect("token", "timeout drops from \(usual) to \(shortest) while link 0 is absent")
+    ]
   }
 
   /// An effect if the change removes links, and leaves only one.

@@ -22,19 +22,10 @@ extension ChangeReview {
   init(of change: ReviewedChange) {
     let parts = [
       AddedNodeReview(change).review, RemovedNodeReview(change).review,
-      RenamedNodeReview(change).review, DeviceReview(change).review, Self.ofMovedLinks(in: change),
+      RenamedNodeReview(change).review, DeviceReview(change).review, MovedLinkReview(change).review,
     ]
     self = parts.reduce(ChangeReview()) { $0.adding($1) }
     shown.afterwards.removeAll(where: \.items.isEmpty)
-  }
-
-  /// Finds what else has the addresses from which links move away.
-  private static func ofMovedLinks(in change: ReviewedChange) -> ChangeReview {
-    var review = ChangeReview()
-    guard let files = change.filesOfCluster() else { return review }
-    let tasks = StaleReferenceFinder(in: files).tasks(afterChanging: change.old, to: change.new)
-    review.shown.afterwards = [ShownPlan.Tasks(tasks, ", if the old addresses go away")]
-    return review
   }
 
   /// Throws the objections that `forced` does not override.

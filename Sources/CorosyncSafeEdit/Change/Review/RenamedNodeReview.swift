@@ -20,23 +20,26 @@ struct RenamedNodeReview {
     var review = ChangeReview()
     let renamings = renamings
     if renamings.isEmpty { return review }
-    if change.store.isOfProxmox { review.shown.warn(renamings.map(Self.warningOfGuests)) }
     let hostNames = hostNames(of: renamings.map(\.node))
-    review.shown.afterwards = zip(renamings, hostNames).map { renaming, hostName in
+    for (renaming, hostName) in zip(renamings, hostNames) {
       let hasNewHostName = hostName.map { isName(renaming.new, of: $0) } ?? false
       let command: ShellCommand = "hostnamectl set-hostname \(renaming.new)"
       let naming = hasNewHostName ? nil : "set the host name of the machine: \(command)"
-      return change.isForProxmox
-        ? tasksOnProxmox(after: renaming, naming) : tasks(after: renaming, naming)
+      if change.isForProxmox {
+        review.shown = review.shown.adding(planOnProxmox(for: renaming, naming, hostName: hostName))
+      } else {
+        review.shown.afterwards.append(tasks(after: renaming, naming))
+      }
     }
     return review
   }
 
   private var renamings: [Renaming] {
     let successors = change.new.nodesByID
+    let replaced = change.replacedIDs
     return change.old.nodes.compactMap { node in
       guard let id = node.id?.value, let old = node.name?.value,
-        let new = successors[id]?.name?.value, new != old
+        let new = successors[id]?.name?.value, new != old, !replaced.contains(id)
       else { return nil }
       return Renaming(node: node, old: old, new: new)
     }
@@ -73,12 +76,23 @@ struct RenamedNodeReview {
 
   // MARK: Proxmox VE
 
-  private func tasksOnProxmox(after renaming: Renaming, _ naming: String?) -> Tasks {
+  private func planOnProxmox(for renaming: Renaming, _ naming: String?, hostName: String?)
+    -> ShownPlan
+  {
     let rename = ProxmoxRename(
       from: renaming.old, to: renaming.new, in: change.new,
       files: change.store.isOfProxmox ? change.files() : nil)
+    var plan = ShownPlan()
+    let place = " on \(escaped(renaming.new))"
+    let hasOtherHostName = hostName != nil && naming != nil
+    if !hasOtherHostName, rename.hasNeverRunUnderOldName {
+      plan.afterwards = [Tasks(rename.tasksForKeptName(isHostNameKnown: hostName != nil), place)]
+      return plan
+    }
+    if change.store.isOfProxmox { plan.warn([Self.warningOfGuests(after: renaming)]) }
     let tasks = rename.tasks(hostNameTask: naming, canReboot: isSafeToReboot(renaming.node))
-    return Tasks(tasks, " on \(escaped(renaming.new)), in this order")
+    plan.afterwards = [Tasks(tasks, "\(place), in this order")]
+    return plan
   }
 
   /// True if the reboot of a node costs no other member its quorum; false if they are unknown.

@@ -47,16 +47,47 @@ extension ReviewedChange {
   /// The added nodes; empty if the file gets its first nodelist, whose machines are members already.
   var addedNodes: [Node] {
     if old.nodes.isEmpty { return [] }
-    return difference.items.compactMap { item in
+    let added: [Node] = difference.items.compactMap { item in
       if case .nodeAdded(let node) = item.kind { new.node(node.id?.value) } else { nil }
     }
+    return added + new.nodes(in: replacedIDs)
   }
 
   var removedNodes: [Node] {
-    difference.items.compactMap { item in
+    let removed: [Node] = difference.items.compactMap { item in
       if case .nodeRemoved(let node) = item.kind { old.node(node.id?.value) } else { nil }
     }
+    return removed + old.nodes(in: replacedIDs)
   }
+
+  /// The nodeids that pass to another machine, which counts as a removed and an added node.
+  ///
+  /// Such an entry has a new name and only new addresses. A member can get both, and stays the same
+  /// machine.
+  var replacedIDs: Set<NodeID> {
+    let before = old.nodesByID
+    let renamed = new.nodesByID.filter { id, node in
+      guard let former = before[id]?.name?.value, let name = node.name?.value else { return false }
+      return name != former
+    }
+    if renamed.isEmpty { return [] }
+    var members: Set<NodeID> = []
+    if let daemon = localNode.daemon {
+      guard let state = state ?? (try? daemon.state(within: localNode.timeLimit)) else { return [] }
+      members = state.joinedIDs
+    }
+    let absent = renamed.filter { id, _ in !members.contains(id) }
+    if absent.isEmpty { return [] }
+    func location(_ text: String) -> String { address(of: text)?.description ?? text }
+    let known = Set(old.nodes.flatMap(\.addresses.texts).map(location))
+    let strangers = absent.filter { _, node in
+      known.isDisjoint(with: node.addresses.texts.map(location))
+    }
+    return Set(strangers.keys)
+  }
+
+  /// Returns an address or a host name of the files as an address; nil if it does not resolve here.
+  func address(of text: String) -> IPAddress? { new.address(of: text, localNode.host?.resolver) }
 }
 
 // MARK: This machine

@@ -15,7 +15,7 @@ package struct PlanLayout {
 
   private let plan: ShownPlan
 
-  /// True to put a long list of tasks for afterwards into one line.
+  /// True to put tasks for afterwards into one line if they are many, or unlikely to apply.
   private let foldsTasks: Bool
 
   /// The most tasks for afterwards that are never folded.
@@ -41,11 +41,15 @@ package struct PlanLayout {
 
   private var tasksAfterwards: [String] {
     let heading = "to do after the change"
-    let count = plan.afterwards.flatMap(\.items).count
-    if foldsTasks, count > Self.shortListLength {
-      return ["\(heading): \(count) tasks, listed at the end and by --dry-run"]
+    guard foldsTasks else { return plan.afterwards.flatMap { $0.lines(headed: heading) } }
+    let unlikely = plan.afterwards.compactMap(\.shortForm)
+      .map { "\(heading): \($0) (see --dry-run)" }
+    let likely = plan.afterwards.filter { $0.shortForm == nil }
+    let count = likely.flatMap(\.items).count
+    if count > Self.shortListLength {
+      return ["\(heading): \(count) tasks, listed at the end and by --dry-run"] + unlikely
     }
-    return plan.afterwards.flatMap { $0.lines(headed: heading) }
+    return likely.flatMap { $0.lines(headed: heading) } + unlikely
   }
 
   private func plain(_ lines: [String]) -> [Line] { lines.map { Line(text: $0) } }

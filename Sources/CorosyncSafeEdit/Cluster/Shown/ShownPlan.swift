@@ -74,6 +74,9 @@ package struct ShownPlan: Sendable, Equatable {
     package let place: String
     package let items: [String]
 
+    /// The words that stand for tasks which are unlikely to apply, at the question and in the result.
+    package var shortForm: String?
+
     package init(_ items: [String], _ place: String = "") {
       self.items = items
       self.place = place

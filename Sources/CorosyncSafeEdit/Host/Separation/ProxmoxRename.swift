@@ -45,11 +45,36 @@ struct ProxmoxRename {
       "shut down all of its guests until this list is done, or they lose their firewall rules"
     // The moves read first, so that the references include the files that these could not read.
     let moves = moves
-    let references = files.map {
-      StaleReferenceFinder(in: $0).tasks(afterRenaming: old, to: name, skippingHostsFile: true)
-    }
     let ending = canReboot ? [reboot] : restarts
-    return [guests, hosts, hostNameTask].compactMap(\.self) + (references ?? []) + moves + ending
+    return [guests, hosts, hostNameTask].compactMap(\.self) + references + moves + ending
+  }
+
+  /// True if only the new name has a directory in `/etc/pve/nodes`, as when a rename is undone.
+  ///
+  /// A node makes that directory when its services start.
+  var hasNeverRunUnderOldName: Bool {
+    let directories = files?.names(in: "/etc/pve/nodes") ?? []
+    return directories.contains(name) && !directories.contains(old)
+  }
+
+  /// Returns the tasks for a machine that has kept the new name from earlier.
+  ///
+  /// Its owner may have begun to give it the old one, which is known only if it could be asked.
+  func tasksForKeptName(isHostNameKnown: Bool) -> [String] {
+    let check =
+      if isHostNameKnown {
+        "check that its /etc/hosts still has \(escaped(name)), or pmxcfs won't start the next time"
+      } else {
+        "check that its host name and /etc/hosts still have \(escaped(name)); if not, restore "
+          + "both, and run: \(pmxcfsRestart)"
+      }
+    return [check] + references
+  }
+
+  private var references: [String] {
+    guard let files else { return [] }
+    return StaleReferenceFinder(in: files).tasks(
+      afterRenaming: old, to: name, skippingHostsFile: true)
   }
 
   private var hosts: String {
@@ -86,11 +111,14 @@ struct ProxmoxRename {
     "to reboot it if the name resolves, run: \(command: "getent hosts \(name) && reboot")"
   }
 
+  private var pmxcfsRestart: ShellCommand {
+    "getent hosts \(name) && systemctl restart pve-cluster"
+  }
+
   private var restarts: [String] {
-    let pmxcfs: ShellCommand = "getent hosts \(name) && systemctl restart pve-cluster"
     let services: ShellCommand = "systemctl restart \(Self.daemons)"
     return [
-      "to restart pmxcfs if the name resolves, run: \(pmxcfs)",
+      "to restart pmxcfs if the name resolves, run: \(pmxcfsRestart)",
       "renew its certificate and ssh_known_hosts: \(PvecmCommand.updatecerts)",
       "a reboot could cost the other nodes their quorum, so restart its services: \(services)",
     ]

@@ -60,11 +60,17 @@ struct StaleReferenceFinder {
   }
 
   /// Returns the tasks for the addresses from which a change has moved links away.
-  func tasks(afterChanging old: Configuration, to new: Configuration) -> [String] {
+  ///
+  /// The `replaced` nodes are other machines now, which have not moved.
+  func tasks(afterChanging old: Configuration, to new: Configuration, except replaced: Set<NodeID>)
+    -> [String]
+  {
     let stillUsed = Set(new.nodes.flatMap(\.addresses.texts))
     return old.links(movedIn: new).flatMap { link -> [String] in
       let abandoned = old.addresses(on: link).filter { _, address in !stillUsed.contains(address) }
-      let moved = new.addresses(on: link).filter { node, _ in abandoned[node] != nil }
+      let moved = new.addresses(on: link).filter { node, _ in
+        abandoned[node] != nil && !replaced.contains(node)
+      }
       return moved.isEmpty ? [] : tasks(afterMoving: link, of: old, to: moved)
     }.uniqued()
   }

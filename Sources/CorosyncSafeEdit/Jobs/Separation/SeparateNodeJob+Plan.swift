@@ -172,10 +172,13 @@ extension SeparateNodeJob {
   private var shown: ShownPlan {
     let node = escaped(name)
     var shown = ShownPlan()
+    // The name of the backup has the time, so a dry run can't know it.
+    let backup = backupPath.replacing(backupName, with: "TIME\(FinishedSeparation.backupSuffix)")
+    let secrets = isLastNode ? "" : ", and the cluster's passwords and keys"
     shown.changes = [
-      "\(node): back up pmxcfs's database and the corosync files to \(escaped(backupPath))",
+      "\(node): back up pmxcfs's database and the corosync files to \(escaped(backup))",
       "\(node): disable corosync, and rename its files to *.removed",
-      "\(node): keep a writable copy of /etc/pve, with the configuration of its guests",
+      "\(node): keep a writable copy of /etc/pve, with the configuration of its guests\(secrets)",
     ]
     let setAside = [
       ("HA resources", facts.haResources), ("replication jobs", facts.replicationJobs),
@@ -189,6 +192,7 @@ extension SeparateNodeJob {
         "this node will have an extra vote while \(node) stops, so that it stays quorate")
     }
     shown = shown.adding(planForGuests)
+    shown.afterwards = remains(with: facts).tasks
     let runsOnLeavingNode = contents.isEmpty
     if runsOnLeavingNode, !isLastNode {
       shown.warn(["its guests that start at boot may start as soon as it has quorum"])

@@ -95,9 +95,12 @@ struct SeparateNodeJob: Job {
     if let current = try? SeparationPreflight(context).facts(), current.readFailures.isEmpty {
       facts = current
     }
-    let remains = SeparationRemains(
+    return remains(with: facts).warnings
+  }
+
+  func remains(with facts: SeparationFacts) -> SeparationRemains {
+    SeparationRemains(
       name: name, formerName: formerName, others: others, isClusterSeen: !contents.isEmpty,
       facts: facts)
-    return remains.warnings
   }
 }

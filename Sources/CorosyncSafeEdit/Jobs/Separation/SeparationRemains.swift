@@ -1,6 +1,6 @@
 import CorosyncConf
 
-/// What a finished separation leaves for the user to do, on both sides.
+/// What a separation leaves for the user to do, on both sides.
 struct SeparationRemains {
   /// The name of the separated node, and the one that it had in the file if that differs.
   let name: String
@@ -13,19 +13,28 @@ struct SeparationRemains {
   let isClusterSeen: Bool
   let facts: SeparationFacts
 
-  var warnings: [Objection] {
-    let ofDirectories = guestsToMove + directoriesOnNode
-    if others.isEmpty { return ofDirectories }
-    return sharedStorage + ofDirectories + [directoryInCluster] + copiedSettings
+  /// All that is left, for the result.
+  var warnings: [Objection] { (others.isEmpty ? [] : guestsOnSharedStorage) + leftovers }
+
+  /// The same for the plan, which has its own warnings about guests on shared storage.
+  var tasks: [ShownPlan.Tasks] {
+    let items = leftovers.map { "\($0); \($0.advice)" }
+    return items.isEmpty ? [] : [ShownPlan.Tasks(items)]
   }
 
-  private var sharedStorage: [Objection] {
-    let ofGuests = facts.guestsOnSharedStorage.map { volumes in
+  private var leftovers: [Objection] {
+    let ofDirectories = guestsToMove + directoriesOnNode
+    if others.isEmpty { return ofDirectories }
+    let storages = facts.sharedStorages.map { $0.warning(on: name) }
+    return storages + ofDirectories + [directoryInCluster] + copiedSettings
+  }
+
+  private var guestsOnSharedStorage: [Objection] {
+    facts.guestsOnSharedStorage.map { volumes in
       Objection(
         node: name, message: volumes.sharingMessage,
         advice: "copy that data to a local storage, or shut the guest down")
     }
-    return ofGuests + facts.sharedStorages.map { $0.warning(on: name) }
   }
 
   // MARK: Directories

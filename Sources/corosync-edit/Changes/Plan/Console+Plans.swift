@@ -3,7 +3,14 @@ import CorosyncSafeEdit
 extension Console {
   /// Prints the work that is left to the operator after a change.
   func note(leftToDo tasks: [ShownPlan.Tasks]) {
-    note(tasks.flatMap { $0.lines(headed: "left to do") })
+    let heading = "left to do"
+    for group in tasks {
+      if let shortForm = group.shortForm, !isVerbose {
+        note("\(heading): \(shortForm)")
+      } else {
+        note(group.lines(headed: heading))
+      }
+    }
   }
 }
 

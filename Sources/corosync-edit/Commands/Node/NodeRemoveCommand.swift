@@ -111,7 +111,7 @@ struct NodeRemoveCommand: ChangingCommand {
       EditOptions(change, console), files, console, isConfirmed: change.yes)
     try reporter.perform(
       .removeNodes(node, puttingFilesAside: true, separatingIfNeeded: ifNeeded.isGiven),
-      asking: "Separate \(list(node.map { redacted($0) }))?")
+      asking: "Separate \(list(node.map { redacted($0) }))?", repeatsTasks: false)
   }
 
   /// Returns nil if the removed machines keep their files, or have none of their own.
