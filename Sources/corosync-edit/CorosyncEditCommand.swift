@@ -74,6 +74,7 @@ struct CorosyncEditCommand: ParsableCommand {
         // The command has already been parsed. ArgumentParser would print the usage of the whole
         // program with this error, so only the message is shown.
         console.complain(error: error.message)
+        console.complain(CommandExamples(for: arguments).lines)
         return adaptedForNagios(
           ExitCode.validationFailure.rawValue, error.message, for: arguments, console)
       } catch {
@@ -85,7 +86,12 @@ struct CorosyncEditCommand: ParsableCommand {
       }
       return ExitStatus.done.rawValue
     } catch {
-      return report(error, for: arguments, on: console)
+      let code = report(error, for: arguments, on: console)
+      let examples = CommandExamples(for: arguments)
+      if code == ExitStatus.files.rawValue, examples.hasNameInPlaceOfFile {
+        console.complain(examples.lines)
+      }
+      return code
     }
   }
 
@@ -113,6 +119,9 @@ struct CorosyncEditCommand: ParsableCommand {
     if let failure = CommandError(error) {
       console.complain(failure)
       if let error = error as? SafeEditError { console.complain(error.advice) }
+      if failure.status == .usage, failure.hints.isEmpty {
+        console.complain(CommandExamples(for: arguments).lines)
+      }
       return adaptedForNagios(failure.status.rawValue, "\(failure)", for: arguments, console)
     }
     // For ArgumentParser the help and the version are errors too.
@@ -130,6 +139,7 @@ struct CorosyncEditCommand: ParsableCommand {
     }
     let usage = UsageError(message, in: arguments)
     console.complain(error: usage.message, hints: usage.hints)
+    if !usage.hasOwnHint { console.complain(CommandExamples(for: arguments).lines) }
     return adaptedForNagios(code.rawValue, message, for: arguments, console)
   }
 

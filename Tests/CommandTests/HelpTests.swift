@@ -26,13 +26,42 @@ import Testing
     #expect(options.allSatisfy { brief.output.contains($0) }, "\(brief)")
   }
 
-  @Test(arguments: [["--help"], ["-h"], ["help"], []])
+  @Test(arguments: [["--help"], ["-h"], ["help"]])
   func `the overview has examples, then commands by task, on two screens`(words: [String]) throws {
     let result = try runProgram(words)
     let lines = result.output.split(separator: "\n", omittingEmptySubsequences: false)
     #expect(result.status == 0 && lines.count <= 48 && lines.allSatisfy { $0.count < 80 })
     #expect(lines.prefix(5).count { $0.hasPrefix("  corosync-edit ") } == 3, "\(result)")
     #expect(result.output.contains("\nUndo or finish a change:\n  history "), "\(result)")
+  }
+
+  @Test func `without arguments the everyday commands fit one screen`() throws {
+    let result = try runProgram([])
+    let lines = result.output.split(separator: "\n", omittingEmptySubsequences: false)
+    #expect(result.status == 0 && lines.count <= 24 && lines.allSatisfy { $0.count < 80 })
+    for text in ["\n  doctor ", "\n  restore ", "corosync-edit --help lists all commands"] {
+      #expect(result.output.contains(text), "\(result)")
+    }
+  }
+
+  @Test(arguments: [
+    ("set", 64, "set totem.token 5000"), ("link move 0", 64, "link move 0 --swap 1"),
+    ("history a b", 64, "history last"), ("show last", 2, "history last"),
+    ("status last", 2, "doctor tres"), ("lint last", 2, "lint corosync.conf"),
+  ])
+  func `a wrong guess gets the examples of its command`(
+    line: String, status: Int32, example: String
+  ) throws {
+    let result = try runProgram(line.split(separator: " ").map(String.init))
+    let examples = result.errors.split(separator: "\nexamples:\n").dropFirst()
+    #expect(result.status == status && examples.count == 1, "\(result)")
+    #expect(examples.first?.contains("  corosync-edit \(example)") == true, "\(result)")
+  }
+
+  @Test(arguments: ["show missing.conf", "set totem.token 1 --check", "history last -f /missing"])
+  func `other errors get no examples`(line: String) throws {
+    let result = try runProgram(line.split(separator: " ").map(String.init))
+    #expect(result.status != 0 && !result.errors.contains("examples:"), "\(result)")
   }
 
   @Test func `rare options stand apart, and only the command help explains them`() throws {
@@ -123,6 +152,8 @@ import Testing
       result.errors == """
         error: missing expected argument '<link>'
           hint: for usage: corosync-edit link remove --help
+        examples:
+          corosync-edit link remove 1
 
         """)
   }

@@ -36,7 +36,8 @@ import Testing
     _ = try terminal.end()
     let lines = terminal.screen.split(separator: "\r\n")
     try #require(lines.count == 4, "\(lines)")
-    #expect(lines.allSatisfy { $0.count <= 80 } && lines[1].hasSuffix(" ..."), "\(lines)")
+    #expect(
+      lines.allSatisfy { $0.count <= 80 } && lines[1].hasSuffix("=6000 totem.join..."), "\(lines)")
     #expect(try bench.run("history").output.contains("totem.merge=300\n"))
   }
 
@@ -125,6 +126,24 @@ import Testing
       to: bench.live)
     let byHand = try bench.run("restore", "last", "--dry-run")
     #expect(byHand.errors.contains("  made without this program\n    totem.join: unset -> 60"))
+  }
+
+  private func screen(of words: String...) throws -> CommandTerminal {
+    try CommandTerminal(bench.words(words), environment: bench.environment, columns: 80, rows: 24)
+  }
+
+  @Test func theQuestionOfARestoreCountsTheLaterChanges() throws {
+    try screen(of: "restore", "1").expect("Undo change 1 and 1 later change? [y/N]")
+    try screen(of: "restore", "2").expect("Undo change 2? [y/N]")
+  }
+
+  @Test func aLongPathInASummaryIsCutAtTheMargin() throws {
+    let editor = "sed -i 's/^    version: 2/&\\n    token_retransmits_before_loss_const: 9/'"
+    #expect(try bench.run("edit", "--yes", environment: ["EDITOR": editor]).status == 0)
+    let terminal = try screen(of: "history")
+    #expect(try terminal.end() == 0)
+    let newest = try #require(terminal.screen.split(whereSeparator: \.isNewline).dropFirst().first)
+    #expect(newest.count == 80 && newest.contains(/set totem.token_\w+\.\.\.$/), "\(newest)")
   }
 
   @Test func aRestoreShowsItsKeysAndItsLines() throws {

@@ -51,14 +51,17 @@ struct ChangesLostByRestore {
     if !differences.isEmpty { changes.append((heading, differences)) }
   }
 
+  /// Such as `2 later changes`; nil if nothing was changed later.
+  var countInWords: String? { changes.isEmpty ? nil : counted(changes.count, "later change") }
+
   /// The list for the user, shown before the change; empty if nothing was changed later.
   var lines: [String] {
-    if changes.isEmpty { return [] }
+    guard let countInWords else { return [] }
     let shown = changes.suffix(Self.limit).flatMap { change in
       ["  \(change.heading)"] + change.differences.map { "    \($0)" }
     }
     let rest = changes.count - Self.limit
-    var lines = ["this also undoes \(counted(changes.count, "later change")):"]
+    var lines = ["this also undoes \(countInWords):"]
     if rest > 0 { lines.append("  and \(counted(rest, "older one"))") }
     lines += shown
     lines.append("to keep later changes: \(here: "corosync-edit restore \(name) --only-this")")

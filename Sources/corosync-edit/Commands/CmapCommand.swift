@@ -7,6 +7,9 @@ struct CmapCommand: CommandWithOutputOptions {
     discussion: """
       The format is that of corosync-cmapctl. The files in the directory uidgid.d next to the file are \
       read too. Keys that corosync adds when it starts are left out.
+
+        corosync-edit cmap
+        corosync-edit cmap corosync.conf
       """)
 
   @OptionGroup var input: InputFileOptions

@@ -13,6 +13,9 @@ struct ConfirmCommand: ConfirmOrRollbackCommand {
       "corosync-edit rollback" rolls it back immediately. With "--force members", a quorate \
       partition keeps the change although nodes are offline. On a node without the package, this \
       program is /var/lib/corosync-edit/program/corosync-edit.
+
+        corosync-edit confirm
+        corosync-edit confirm --in 10m
       """)
 
   /// The seconds until the new deadline; nil to confirm the change now.

@@ -16,6 +16,7 @@ struct DiffCommand: CommandWithOutputOptions, ReadOnlyCommand {
 
         corosync-edit diff new.conf
         corosync-edit diff old.conf new.conf
+        corosync-edit history last    # show the last change
       """)
 
   @Argument(

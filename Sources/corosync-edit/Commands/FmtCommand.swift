@@ -13,6 +13,8 @@ struct FmtCommand: CommandWithConsole {
       Keys, values and comments stay. In a directory, fmt takes the files that lint checks, except \
       templates. The file of the running corosync is not written; for that file, \
       use "fmt - <FILE >NEW" and "apply NEW".
+
+        corosync-edit fmt corosync.conf
       """)
 
   @OptionGroup var input: InputFileListOptions

@@ -11,6 +11,9 @@ struct HistoryCommand: CommandWithOutputOptions {
     discussion: """
       Each command has one line. The numbers have gaps, because each step of a multi-step change \
       takes one. For edit, apply and restore, the line begins with what was changed.
+
+        corosync-edit history
+        corosync-edit history last
       """)
 
   @Argument(

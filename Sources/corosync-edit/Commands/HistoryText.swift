@@ -36,10 +36,18 @@ struct HistoryText {
 
   private func cutOff(_ line: String) -> String {
     guard let width, line.count > width, width > 3 else { return line }
-    // Half an address or number would look like a whole one.
     let start = line.prefix(width - 3)
     guard let lastSpace = start.lastIndex(of: " ") else { return "\(start)..." }
-    return "\(start[...lastSpace])..."
+    return "\(start[...lastSpace])\(Self.pathOfKey(in: start[lastSpace...].dropFirst()))..."
+  }
+
+  /// Returns the path with which a cut word begins; empty if the word is no path of a key.
+  ///
+  /// Other words are left out, because half an address or number would look like a whole one.
+  private static func pathOfKey(in word: Substring) -> String {
+    let section = word.drop { $0 == "'" }.prefix { $0 != "." }
+    guard !section.isEmpty, Catalogue.section(String(section)) != nil else { return "" }
+    return SetCommand.split(String(word))?.path ?? String(word)
   }
 
   /// The command without the name of this program, and without options that don't affect the change.

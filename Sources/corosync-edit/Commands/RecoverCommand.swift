@@ -11,6 +11,9 @@ struct RecoverCommand: CommandWithOutputOptions {
       If the new content of a change is in the file, it is loaded and verified; if that fails, the \
       change is rolled back. A multi-step change is resumed, and so is a job such as "key renew". \
       If corosync is not running, start it afterwards, and run "recover" again.
+
+        corosync-edit recover
+        corosync-edit recover --back
       """)
 
   @Flag(

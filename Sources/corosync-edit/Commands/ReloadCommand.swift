@@ -10,6 +10,8 @@ struct ReloadCommand: CommandWithOutputOptions {
     discussion: """
       Use this for files that were written without a reload. All nodes that ssh reaches must have the \
       same file. The command writes nothing, so it undoes nothing if the reload fails.
+
+        corosync-edit reload
       """)
 
   @Flag(help: "Check the files, and show what a reload would change; load nothing.")

@@ -13,6 +13,7 @@ struct RestoreCommand: ChangingCommand {
       Later changes are listed and undone too; --only-this keeps them.
 
         corosync-edit restore last
+        corosync-edit restore 7 --only-this
       """)
 
   @Argument(
@@ -67,8 +68,9 @@ struct RestoreCommand: ChangingCommand {
       } else {
         // The later changes that get undone too are listed before the checks, because they are
         // often the reason why those fail.
-        console.complain(
-          try ChangesLostByRestore(than: chosen, among: changes, history, target).lines)
+        let later = try ChangesLostByRestore(than: chosen, among: changes, history, target)
+        console.complain(later.lines)
+        if let count = later.countInWords { frontEnd.action = "Undo change \(name) and \(count)" }
         content = .restore(id)
       }
       try frontEnd.run(content, inSteps: chosen.isInSteps)

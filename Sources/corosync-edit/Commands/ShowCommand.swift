@@ -8,6 +8,10 @@ struct ShowCommand: CommandWithOutputOptions {
     discussion: """
       Prints every key with the value that corosync uses. The "effective" section lists the totem \
       timers and other settings in use, including defaults and values that corosync computes.
+
+        corosync-edit show
+        corosync-edit show corosync.conf
+        corosync-edit history last    # show the last change
       """)
 
   @OptionGroup var secrets: SecretOptions

@@ -7,6 +7,8 @@ struct UnsetCommand: ChangingCommand {
     commandName: "unset", abstract: "Remove keys, or sections with their content.",
     discussion: """
       If a path does not exist, a note says so; the others are removed.
+
+        corosync-edit unset totem.token
       """)
 
   @Argument(

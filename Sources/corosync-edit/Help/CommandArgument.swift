@@ -9,6 +9,9 @@ struct CommandArgument: Decodable {
 
   struct Name: Decodable {
     let name: String
+
+    /// The name as it is typed, with its dashes.
+    var option: String { name.count == 1 ? "-\(name)" : "--\(name)" }
   }
 
   /// One of these members is present if the argument itself defines its values.

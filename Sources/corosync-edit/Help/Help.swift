@@ -45,8 +45,27 @@ enum Help {
     --heuristics-sync-timeout --daemon-only --resolve --verbose --color --no-color --version
     """.split(separator: " ")
 
+  /// The commands that the program lists if it has no arguments.
+  private static let everydayCommands: [any ParsableCommand.Type] = [
+    StatusCommand.self, DoctorCommand.self, SetCommand.self, EditCommand.self, ApplyCommand.self,
+    NodeCommand.self, LinkCommand.self, DeviceCommand.self, HistoryCommand.self,
+    RestoreCommand.self, LintCommand.self, ExplainCommand.self,
+  ]
+
   /// The help of the program, which must fit two screens of 24 lines.
   private static var overview: String {
+    page(
+      of: groups, more: "corosync-edit COMMAND --help, corosync-edit --version, man corosync-edit")
+  }
+
+  /// The text for the program without arguments, which must fit one screen of 24 lines.
+  private static var introduction: String {
+    page(
+      of: [CommandGroup(name: "Everyday commands", subcommands: everydayCommands)],
+      more: "corosync-edit --help lists all commands; corosync-edit COMMAND --help")
+  }
+
+  private static func page(of groups: [CommandGroup], more: String) -> String {
     let commands = groups.flatMap { group in
       ["\(group.name):"]
         + group.subcommands.map { command in
@@ -64,7 +83,7 @@ enum Help {
       \(commands.joined(separator: "\n"))
 
       Supports Proxmox VE and Pacemaker. Run as root; it reaches other nodes by ssh.
-      More: corosync-edit COMMAND --help, corosync-edit --version, man corosync-edit
+      More: \(more)
       """
   }
 
@@ -72,7 +91,9 @@ enum Help {
   ///
   /// `--help` only names the rare options; the command `help` explains them too.
   static func arranged(_ text: String, for arguments: [String]) -> String {
-    if text == CorosyncEditCommand.helpMessage() { return overview }
+    if text == CorosyncEditCommand.helpMessage() {
+      return arguments.isEmpty ? introduction : overview
+    }
     // One word stands for all options in the line of the usage, at the place of the last one.
     let option = #/ \[--[a-z-]+(?: <[^>]*>)?(?: \.\.\.)?\]/#
     let last = text.ranges(of: option).last

@@ -11,6 +11,12 @@ struct UsageError {
   /// What to run instead, one line each.
   private(set) var hints: [String]
 
+  /// The hint for a mistake that has no better one; nil if the words name no command.
+  private var generalHint: String?
+
+  /// False if the hints only point to the help.
+  var hasOwnHint: Bool { hints != [generalHint] }
+
   /// Explains wrong arguments; `parserMessage` is used unless a better message is known.
   init(_ parserMessage: String, in arguments: [String]) {
     var command: any ParsableCommand.Type = CorosyncEditCommand.self
@@ -34,6 +40,7 @@ struct UsageError {
     }
     message = Self.clause(parserMessage)
     hints = ["for usage: corosync-edit \(path)--help"]
+    generalHint = hints.first
 
     let beforeTerminator = arguments.prefix { $0 != "--" }
     if let option = beforeTerminator.first(where: ["--json", "--check"].contains),
@@ -108,8 +115,8 @@ struct UsageError {
     guard command.configuration.subcommands.isEmpty else { return nil }
     var kinds: [String: CommandArgument.Kind] = ["--version": .flag]
     for argument in CommandArgument.all(of: command) {
-      for name in (argument.names ?? []).map(\.name) {
-        kinds[name.count == 1 ? "-\(name)" : "--\(name)"] = argument.kind
+      for name in (argument.names ?? []).map(\.option) {
+        kinds[name] = argument.kind
       }
     }
     for (previous, word) in zip(words, words.dropFirst()) {

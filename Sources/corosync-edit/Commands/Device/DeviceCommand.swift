@@ -115,6 +115,8 @@ struct DeviceShowCommand: CommandWithOutputOptions, ReadOnlyCommand {
       The settings come from the file, with the defaults of corosync-qdevice(8). The state comes \
       from corosync and corosync-qdevice on this node. It shows if the device is registered, alive \
       and voting, the host to which it is connected, and the settings that differ from the file.
+
+        corosync-edit qdevice show
       """)
 
   @OptionGroup var input: InputFileOptions

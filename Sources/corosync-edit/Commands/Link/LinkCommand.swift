@@ -25,7 +25,10 @@ struct LinkCommand: ParsableCommand {
 struct LinkListCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "list",
-    abstract: "List the links with their addresses, and which one carries the traffic.")
+    abstract: "List the links with their addresses, and which one carries the traffic.",
+    discussion: """
+        corosync-edit link list
+      """)
 
   @OptionGroup var input: InputFileOptions
   @OptionGroup var output: OutputOptions
@@ -90,7 +93,10 @@ struct LinkAddCommand: ChangingCommand {
 
 struct LinkRemoveCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "remove", abstract: "Remove a link from all nodes, with its settings.")
+    commandName: "remove", abstract: "Remove a link from all nodes, with its settings.",
+    discussion: """
+        corosync-edit link remove 1
+      """)
 
   @Argument(help: "The link number.")
   var link: LinkNumber

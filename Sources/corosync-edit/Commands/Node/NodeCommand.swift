@@ -26,7 +26,10 @@ struct NodeCommand: ParsableCommand {
 
 struct NodeListCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List the nodes with their addresses, votes and states.")
+    commandName: "list", abstract: "List the nodes with their addresses, votes and states.",
+    discussion: """
+        corosync-edit node list
+      """)
 
   @OptionGroup var input: InputFileOptions
   @OptionGroup var output: OutputOptions

@@ -12,6 +12,8 @@ struct NodeRenameCommand: ChangingCommand {
 
       The change is refused while Pacemaker runs on a node. The error lists the steps that keep \
       its resources running.
+
+        corosync-edit node rename tres drei
       """)
 
   @Argument(help: "The node's name or nodeid.")

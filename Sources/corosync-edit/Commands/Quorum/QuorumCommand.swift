@@ -19,6 +19,8 @@ struct QuorumShowCommand: CommandWithOutputOptions, ReadOnlyCommand {
       Shows the nodes of the file with their votes, the expected and the needed votes when all \
       nodes are present, the options in effect, and likely mistakes. If corosync runs with this \
       file, the state of this node's votequorum is shown too.
+
+        corosync-edit quorum show
       """)
 
   @OptionGroup var input: InputFileOptions

@@ -7,7 +7,11 @@ import Glibc
 struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
   static let configuration = CommandConfiguration(
     commandName: "status",
-    abstract: "Show quorum, fault tolerance, and the state of nodes and links.")
+    abstract: "Show quorum, fault tolerance, and the state of nodes and links.",
+    discussion: """
+        corosync-edit status
+        corosync-edit doctor tres    # examine one node
+      """)
 
   @Flag(help: "Also show each other member's view, over ssh.")
   var all = false
