@@ -93,7 +93,9 @@ extension MovingClusterTests {
         "    dos   10.10.0.2  -> 10.10.1.2  net1       1500  N ms",
         "    tres  10.10.0.3  -> 10.10.1.3  net1       1500  N ms",
       ]
-      let shown = alone.lines.filter { !$0.isEmpty }.map { $0.replacing(/[\d.]+ ms/, with: "N ms") }
+      let shown = alone.lines.filter { !$0.isEmpty }.map {
+        $0.replacing(/[\d.]+ ms$/, with: "N ms")
+      }
       #expect(shown.starts(with: table + Self.plan), "\(alone)")
 
       let added = try lab.edit("link", "add", "--network", "10.10.2.0/24", "--yes")
