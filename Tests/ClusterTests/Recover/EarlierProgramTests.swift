@@ -1,11 +1,11 @@
 import TestSupport
 import Testing
 
-/// `recover` finishes what the program of an earlier release has left in `Tests/Records/4`.
+/// `recover` finishes what the program of an earlier release has left in `Tests/Records`.
 @Suite(.needsLab, .serialized) struct EarlierProgramTests {
   /// Starts a lab whose nodes have the files and the state directories of a case.
   private func lab(_ name: String, _ options: [String]) throws -> LabCluster {
-    let place = Repository.path("Tests/Records/4/\(name)")
+    let place = Repository.path("Tests/Records/\(name)")
     let nodes = try CommandFile.names(in: place)
     let lab = try LabCluster.withSSH(
       options + ["--nodes", "\(nodes.count)"], file: CommandFile.text("\(place)/uno/corosync.conf"))
@@ -39,7 +39,7 @@ import Testing
   }
 
   @Test func aRenumberingBesideAQuoratePartition() throws {
-    let lab = try lab("renumbering-quorate", ["--no-start"])
+    let lab = try lab("4/renumbering-quorate", ["--no-start"])
     defer { lab.takeDown() }
     try renumber("tres", to: "10.10.0.33", in: lab)
     for node in ["uno", "dos"] { try lab.startDaemon(node) }
@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test func aRenumberingOfAllNodes() throws {
-    let lab = try lab("renumbering-all", ["--no-start"])
+    let lab = try lab("4/renumbering-all", ["--no-start"])
     defer { lab.takeDown() }
     for (number, node) in zip(1..., ClusterTests.nodes) {
       try renumber(node, to: "10.20.0.\(number)", in: lab)
@@ -59,7 +59,7 @@ import Testing
 
   @Test(.enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))
   func aMoveOfTheQuorumDevice() throws {
-    let lab = try lab("device-move", ["--qnetd"])
+    let lab = try lab("4/device-move", ["--qnetd"])
     defer { lab.takeDown() }
     try lab.device("start", "uno")
     try recover(lab, members: ["uno", "dos"])
@@ -69,9 +69,27 @@ import Testing
     }
   }
 
+  @Test(.enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))
+  func aShorterTimeoutOfTheQuorumDevice() throws {
+    let lab = try lab("5/device-timeout", ["--qnetd"])
+    defer { lab.takeDown() }
+    let nodes = ["uno", "dos"]
+    let setTimeout = "corosync-cmapctl -s quorum.device.timeout u32"
+    for node in nodes { try lab.require("\(setTimeout) 2000", on: node) }
+    try lab.device("start", "uno")
+    try lab.require("\(setTimeout) 8000")
+
+    #expect(try recover(lab, members: nodes).contains("timeout: 8000"))
+    for node in nodes {
+      try lab.require("corosync-qdevice-tool -sv | grep '^HB interval:\\s*2000ms'", on: node)
+      #expect(try lab.value("quorum.device.timeout", on: node) == "8000")
+      #expect(try lab.partition(of: node)?.hasAllVotes == true)
+    }
+  }
+
   @Test(.needsPmxcfs)
   func aSeparation() throws {
-    let lab = try lab("separation", ["--like-hosts"])
+    let lab = try lab("4/separation", ["--like-hosts"])
     defer { lab.takeDown() }
     try lab.require("systemctl stop corosync", on: "dos")
     try lab.waitForMembership()

@@ -78,9 +78,12 @@ struct EarlierJobRecordsTests {
     #expect(try JSONFields(of: record.details).missing(in: job) == [])
   }
 
-  @Test(arguments: ["renumbering-quorate", "renumbering-all", "separation", "device-move"])
+  @Test(arguments: [
+    "4/renumbering-quorate", "4/renumbering-all", "4/separation", "4/device-move",
+    "5/device-timeout",
+  ])
   func everyFieldIsRead(ofCluster name: String) throws {
-    let path = Repository.path("Tests/Records/4/\(name)/uno/state/job/record")
+    let path = Repository.path("Tests/Records/\(name)/uno/state/job/record")
     let stored = Data(try CommandFile.read(path))
     let record = try JSONDecoder().decode(JobRecord.self, from: stored)
     #expect(try JSONFields(of: stored).missing(in: record) == [])
