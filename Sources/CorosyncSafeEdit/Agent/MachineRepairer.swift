@@ -49,12 +49,30 @@ struct MachineRepairer {
     case .saveEdit(let bytes, let name, let copies):
       savedPath = try writeCopy(Array(bytes), as: name, in: copies)
     case .putPacemakerAside: savedPath = try machine.putPacemakerAside()
+    case .killDaemon(let process, let start): try killDaemon(process, of: start)
     case .reload:
       guard try machine.daemon?.reload(within: .seconds(20)) == .accepted else {
         throw NodeRefusal("corosync did not accept the reload")
       }
     }
     return Data((savedPath ?? "").utf8)
+  }
+
+  /// Kills corosync, after checking again what may have changed since the plan.
+  private func killDaemon(_ process: Int32, of start: String) throws {
+    if let reason = machine.workloads().reasonAgainstKill {
+      throw NodeRefusal("corosync was not killed, because \(reason)")
+    }
+    let report = machine.report()
+    guard report.daemonStart == start, start.hasPrefix("\(process)@") else {
+      throw NodeRefusal("corosync was not killed, because it has ended meanwhile")
+    }
+    // A daemon that stalls often gives no answer for longer than a query waits, so its logs decide.
+    let hasHadQuorum = report.configuration.flatMap { QuorumSinceBoot.here($0.logging.settings) }
+    guard hasHadQuorum == false, report.cluster?.isQuorate != true else {
+      throw NodeRefusal("corosync was not killed, because it may have quorum by now")
+    }
+    machine.end(process)
   }
 
   private func process(_ command: String = NodeAgent.command) -> ProcessFacts {

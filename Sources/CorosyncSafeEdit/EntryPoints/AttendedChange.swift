@@ -109,6 +109,7 @@ extension AttendedChange: PlanSupervisor {
       try review.refuseObjections(except: perChange.forced)
     }
     var shown = review.withoutRefusal
+    if change.isLoaded, !isOfRenumbering { shown.afterwards += plan.edit.tasksForAbsentNodes }
     shown.warn([warningOfOlderCopy(in: plan.edit)].compactMap(\.self))
     return shown
   }

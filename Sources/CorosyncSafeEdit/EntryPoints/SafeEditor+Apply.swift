@@ -58,6 +58,7 @@ extension SafeEditor {
   {
     guard let edit = outcome.plannedEdit else { return [] }
     return ChangeReview(of: ReviewedChange(edit, besides: work, context)).shown.afterwards
+      + edit.tasksForAbsentNodes
   }
 
   /// Returns the request of this program and its user.

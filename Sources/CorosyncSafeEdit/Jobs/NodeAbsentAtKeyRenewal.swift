@@ -24,7 +24,7 @@ struct NodeAbsentAtKeyRenewal {
     let (machines, missing) = editor.machines(of: nodes, from: nil, by: context.runner.reach)
     return nodes.map { node in
       guard let machine = machines.first(where: { $0.label == node.label }) else {
-        let reason = missing.first { $0.label == node.label }?.reason
+        let reason = missing.first { $0.label == node.label }?.reasonOrSilence
         return NodeAbsentAtKeyRenewal(
           node: node, obstacle: reason ?? NodeAnswer.makesNoSense, machine: nil)
       }
@@ -46,39 +46,28 @@ struct NodeAbsentAtKeyRenewal {
   var note: String {
     let label = escaped(node.label)
     guard let obstacle else {
-      return "\(label) is offline, and will get the new key and the file for its next start"
+      return "\(label) is not a member, and will get the new key and the file for its next start"
     }
-    return "\(label) is offline, and won't get the key that it needs to rejoin: "
-      + escaped(obstacle)
+    return "\(label) won't get the key that it needs to rejoin: \(escaped(obstacle))"
   }
 
-  /// Copies the key and the file to the node, if the user was told so; returns what keeps it offline.
-  func give(
-    keyAt path: String, with live: Configuration, if isAnnounced: Bool, _ context: JobContext
-  ) -> Objection? {
+  /// Copies the key and the file to the node; throws the reason why it has not got them.
+  func give(keyAt path: String, with live: Configuration, _ context: JobContext) throws {
+    guard obstacle == nil, let machine else { throw Objection(message: escaped(obstacle ?? "")) }
     let runner = context.runner
-    if isAnnounced, obstacle == nil, let machine,
-      let key = try? runner.state.fileSystem.contentIfPresent(of: FilePath(path))
-    {
-      let putFile = MachineTask.putFile(live.document.bytes, by: runner.command)
-      for task in [.putKey(Data(key), path: path), putFile] {
-        guard (try? machine.answer(to: .machine(task))) != nil else { break }
-      }
+    guard let key = try runner.state.fileSystem.contentIfPresent(of: FilePath(path)) else {
+      throw Objection(message: "\(redacted(path)) is missing here")
     }
-    guard machine != nil,
-      let diagnosis = try? Diagnosis(atAGlanceBy: runner.reach, state: runner.state.path),
-      let check = JoinFailureReasons(of: node.label, in: diagnosis)
-    else {
-      return Objection(
-        node: node.label, message: "it can't join without the new key",
-        advice: "once ssh can reach that node, run: "
-          + "\(here: "corosync-edit doctor \(node.label)")")
+    let putFile = MachineTask.putFile(live.document.bytes, by: runner.command)
+    for task in [.putKey(Data(key), path: path), putFile] {
+      _ = try machine.answer(to: .machine(task))
     }
-    let line = ShellCommand(inOrder: check.commands)
-    let advice =
-      check.isRepairable ? "run: \(line)" : CommandPlace.advice(toType: line, on: node.label)
-    return Objection(
-      node: node.label, message: "it is offline: \(check.problems.joined(separator: "; "))",
-      advice: check.commands.isEmpty ? "" : advice)
+  }
+}
+
+extension UnreachableNode {
+  /// The reason, unless nothing has answered; ssh's last error may then be only about a host name.
+  fileprivate var reasonOrSilence: String {
+    tried.isEmpty || showsLife ? reason : "ssh gets no answer from it"
   }
 }

@@ -78,10 +78,39 @@ struct RenewKeyJob: Job {
         advice: "check all nodes: \(here: "corosync-edit doctor")")
       return [warning]
     }
-    return NodeAbsentAtKeyRenewal.all(in: live, state, keys: formerKeys, context).compactMap {
-      absent in
-      absent.give(keyAt: place, with: live, if: recipients.contains(absent.node.label), context)
+    let absent = NodeAbsentAtKeyRenewal.all(in: live, state, keys: formerKeys, context)
+    var supplied: [String] = []
+    var warnings: [Objection] = []
+    for node in absent {
+      let label = node.node.label
+      let isAnnounced = recipients.contains(label)
+      do {
+        guard isAnnounced else { throw Objection(message: "the plan has left it out") }
+        try node.give(keyAt: place, with: live, context)
+        supplied.append(escaped(label))
+      } catch {
+        // The plan has the task of a node that it has left out, but a resumed job shows none.
+        guard isAnnounced || context.isResumed else { continue }
+        let others = absent.map(\.node.label).filter { $0 != label }
+        warnings.append(
+          Objection(
+            node: label, message: "it did not get the new key: \(Objection(error).message)",
+            advice: task(for: state, besides: others) ?? ""))
+      }
     }
+    if let result = supplied.clause(having: "the new key and file for the next start") {
+      context.furtherResults.append(result)
+    }
+    return warnings
+  }
+
+  /// Returns the task for the nodes that have missed the renewal.
+  private func task(for state: ClusterState, besides others: [String]) -> String? {
+    let files = contents.prefix(2).map { Configuration(ofClusterNode: $0) }
+    // Without the key, a node has no effect on the members, on Proxmox VE or elsewhere.
+    return MissedChange(
+      from: files[0], to: files[1], in: state, isOfProxmox: false, besides: others)?
+      .task
   }
 }
 
@@ -108,7 +137,7 @@ extension RenewKeyJob {
     let recipients = away.filter { $0.obstacle == nil }
     let leftWithoutKey = away.filter { $0.obstacle != nil }
     var forced = CheckName.harmlessTogether.union(ShortTimers.checksWaivedAtEnd)
-    // The job deals with offline nodes at its end, so they need no `--force`, except on Proxmox VE.
+    // The job deals with absent nodes at its end, so they need no `--force`, except on Proxmox VE.
     if !away.isEmpty, !editor.store.backend.distributes {
       forced.insert(.members)
     }
@@ -117,6 +146,7 @@ extension RenewKeyJob {
       contents: try refusing(rethrowing(contents(of: live, key, editor), as: SafeEditError.edit)),
       forced: forced.rawValues, formerKeys: formerKeys,
       recipients: Set(recipients.map(\.node.label)))
+    if !isResumed, !forced.contains(.members) { try job.refuseAbsentNodes(live, state, context) }
     let names = context.members.map { escaped($0.name) }
     var shown = ShownPlan()
     shown.changes =
@@ -130,7 +160,23 @@ extension RenewKeyJob {
     shown.warn(csync2Warnings(of: states, in: live))
     shown.notes = recipients.map(\.note)
     shown.warn(leftWithoutKey.map(\.note))
-    return JobPlan(job: job, shown: shown, isPastReturn: isResumed)
+    // The first step gives the usual key file to members that have another one.
+    let haveSameKey = Set(states.map(\.state.keys)).count == 1
+    return JobPlan(
+      job: job, shown: shown, rehearsal: haveSameKey ? .emptyChange : .none,
+      recipients: recipients.map(\.node.label), isPastReturn: isResumed)
+  }
+
+  /// Throws if nodes are not members; unlike the rehearsal, this knows what becomes of them.
+  private func refuseAbsentNodes(
+    _ live: Configuration, _ state: ClusterState, _ context: JobContext
+  )
+    throws(StepFailure)
+  {
+    let finding = Preflight.checkMembers(
+      from: live, to: Configuration(ofClusterNode: contents[1]), in: state, isOfProxmox: true,
+      besides: Array(recipients))
+    try context.refuse(finding.map { [Objection($0)] } ?? [])
   }
 
   /// Returns the temporary key file that an interrupted renewal has left in use; nil for none.

@@ -92,7 +92,7 @@ extension SetUpDeviceJob {
     let (live, state) = try context.cluster()
     guard let node = live.nodes(awayFrom: state).first else { return live }
     throw StepFailure(
-      "\(escaped(node.label)) is offline, and the setup needs all nodes; to find the cause: "
+      "\(escaped(node.label)) is not a member, and the setup needs all nodes; to find the cause: "
         + "\([node].doctorCommand)")
   }
 

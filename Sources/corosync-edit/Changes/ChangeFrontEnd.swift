@@ -30,6 +30,9 @@ struct ChangeFrontEnd {
   /// The error to show in place of objections, if the command knows their cause.
   var causeOfObjections: CommandError?
 
+  /// Looks for such a cause once the change is refused; returns nil if there is none.
+  var findCauseOfRefusal: ((PreparedEdit, SafeEditor) -> CommandError?)?
+
   /// The errors to show in place of those of an operation, which does not know the cluster.
   var clearerErrors: [EditError: CommandError] = [:]
 
@@ -218,13 +221,21 @@ struct ChangeFrontEnd {
         try console.printIfJSON(JSONObject(failed: target.path, [cause.description]))
         throw cause
       }
-      if error.hasObjections, let causeOfObjections {
+      if let cause = cause(of: error) {
         try console.printIfJSON(json(of: error))
-        throw causeOfObjections
+        throw cause
       }
       try show(error, in: source)
       throw error.exitStatus.code
     }
+  }
+
+  /// Returns the error to show in place of objections; nil to show these.
+  private func cause(of error: SafeEditError) -> CommandError? {
+    guard error.hasObjections else { return nil }
+    if let causeOfObjections { return causeOfObjections }
+    guard case .refused(let edit) = error else { return nil }
+    return findCauseOfRefusal?(edit, editor)
   }
 
   func show(_ error: SafeEditError, in source: UserFile?) throws {

@@ -128,11 +128,7 @@ struct ChangeOutcomePrinter: Sendable {
     screen.warn(outcome.warnings)
     if !startsWithSummary { console.output(ending.summary) }
     if !options.restart { console.note(ending.pendingRestart.advice) }
-    let mayUseSSH = options.nodes.reach(for: console) != nil
-    if mayUseSSH {
-      let away = ending.awayNodes
-      console.note(ending.advice(for: away, editor.reports(of: away)))
-    }
+    console.note(leftToDo: FileOutcome.single(outcome).tasksAfterFailure)
     console.complain(ending.nextStep + editor.adviceOnHold(after: outcome))
   }
 

@@ -121,56 +121,6 @@ struct OutcomeText {
     outcome.result == .verified ? PendingRestartText(after: outcome.edit) : PendingRestartText()
   }
 
-  /// The nodes that were offline during the change, and may still have the former file.
-  var awayNodes: [Node] {
-    // A renumbering has its own advice for absent nodes.
-    guard let state = outcome.state, !outcome.edit.delivery.isOfRenumbering else { return [] }
-    let before = outcome.edit.live
-    // Only nodes of the old file count; the steps for new nodes are printed elsewhere.
-    let offlineNow = before.nodeIDs.subtracting(state.joinedIDs)
-    switch outcome.result {
-    case .verified: return outcome.edit.candidate.nodes(in: offlineNow)
-    case .unconfirmed where isConfirmed: return outcome.edit.candidate.nodes(in: offlineNow)
-    case .rolledBack:
-      // A rollback that raises the `config_version` leaves offline nodes with an older file.
-      let hasNewVersion = outcome.version != before.totem.configVersion?.value
-      guard hasNewVersion else { return [] }
-      // A node that was lost during the change rolls back by itself.
-      let onlineBefore = outcome.edit.state?.joinedIDs ?? []
-      return before.nodes(in: offlineNow.subtracting(onlineBefore))
-    default: return []
-    }
-  }
-
-  /// Advice for nodes that were offline and don't get the new file in another way.
-  ///
-  /// `answers` are the reports of their machines, in the same order.
-  func advice(
-    for awayNodes: [Node], _ answers: [Result<MachineState, UnreachableNode>]
-  ) -> [String] {
-    let candidate = outcome.edit.candidate
-    let isThisNodeInNewFile = candidate.node(outcome.state?.localNode) != nil
-    guard isThisNodeInNewFile else { return [] }
-    return zip(awayNodes, answers).compactMap { node, answer in
-      let label = escaped(node.label)
-      let doctor = "\(here: "corosync-edit doctor \(node.label)")"
-      guard let report = try? answer.get() else {
-        return "\(label) is unreachable and may have the old file, with which its corosync "
-          + "can't join; when it is back online, run: \(doctor)"
-      }
-      if let fault = report.fileFault {
-        return "\(label) may have the old file; \(escaped(fault))"
-      }
-      if report.bytes == candidate.document.bytes { return nil }
-      let ourClusterNames = [candidate, outcome.edit.live].map(\.totem.clusterName?.value)
-      if let file = report.configuration, !ourClusterNames.contains(file.totem.clusterName?.value) {
-        return "the machine that answers as \(label) has the file of another cluster"
-      }
-      return "\(label) has the old file, with which its corosync can't join; run: "
-        + "\(here: "corosync-edit doctor --fix")"
-    }
-  }
-
   /// The state of each member after the change, one line each.
   ///
   /// Without `evenIfHealthy`, nothing is listed if all nodes run the change.

@@ -30,7 +30,7 @@ struct SeriesOutcomePrinter {
       target.screen.warn((outcome.warnings + (outcome.lastStep?.warnings ?? [])).uniqued())
     }
     if advisesRestart { console.note(text.pendingRestart.advice) }
-    console.note(text.adviceForOfflineNodes(asking: editor.reports(of:)))
+    console.note(leftToDo: FileOutcome.series(outcome).tasksAfterFailure)
     console.complain(text.advice + editor.adviceOnHold(after: outcome.lastStep))
   }
 }

@@ -104,23 +104,6 @@ struct SeriesText {
     return hasRestoredQuorum ? [summary] + members : members + [summary]
   }
 
-  /// The next step for each node that has missed a series; `reports` asks their machines.
-  func adviceForOfflineNodes(
-    asking reports: ([Node]) -> [Result<MachineState, UnreachableNode>]
-  ) -> [String] {
-    guard var last = lastStep else { return [] }
-    switch outcome.ending {
-    case .completed, .unconfirmed:
-      // The series is over, so its last step no longer waits for a confirmation.
-      last.isConfirmed = true
-    default:
-      // While steps are left, the advice would come too early: the nodes will miss those too.
-      let hasStepsLeft = !outcome.wasDiscarded
-      if hasStepsLeft { return [] }
-    }
-    return last.advice(for: last.awayNodes, reports(last.awayNodes))
-  }
-
   private var lastStep: OutcomeText? {
     outcome.lastStep.map { OutcomeText(outcome: $0, path: path) }
   }

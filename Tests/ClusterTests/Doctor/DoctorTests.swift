@@ -77,9 +77,6 @@ extension JobTests {
       Fault(cause: "key-exposed", words: "readable by users other than root", make: "chmod 644 $k"),
       Fault(cause: "mtu-differs", words: "net0 has MTU 1400", make: "ip link set net0 mtu 1400"),
       Fault(
-        cause: "not-at-boot", words: "is not enabled at boot",
-        make: "systemctl disable corosync"),
-      Fault(
         cause: "pacemaker-stopped", words: "but Pacemaker is not",
         make: "printf 'LoadState=loaded\\nUnitFileState=enabled\\n' >/run/units/pacemaker",
         mend: "rm /run/units/pacemaker", isFollowed: false),

@@ -169,7 +169,7 @@ extension MovingClusterTests {
       for words in [["recover"], ["recover", "--back"]] {
         let refused = try lab.edit(words)
         #expect(refused.status == 1, "\(refused)")
-        #expect(refused.errors.contains("tres is offline [members]"), "\(refused)")
+        #expect(refused.errors.contains("tres is not a member [members]"), "\(refused)")
       }
       let refused = try lab.run(command)
       let printed = try #require(

@@ -117,7 +117,7 @@ extension JobTests {
       #expect(try edit("status", on: "tres").output.contains(reason))
       let seen = try edit("verify", status: 1).output
       #expect(
-        seen.contains("tres is offline: ") && seen.contains(reason), "\(seen)")
+        seen.contains("tres is not a member: ") && seen.contains(reason), "\(seen)")
       let verified = try edit("verify", on: "tres", status: 3).errors
       #expect(verified.contains(reason), "\(verified)")
       let live = try lab.configuration(of: "tres")

@@ -46,7 +46,7 @@ extension PlainClusterTests {
       try makeStranger { $0 }
       let result = try lab.edit("key", "renew", "--yes")
       #expect(
-        result.errors.contains("tres is offline, and will get the new key and the file"),
+        result.errors.contains("tres is not a member, and will get the new key and the file"),
         "\(result)")
       #expect(try files(of: "tres") == files(of: "uno"), "\(result)")
     }

@@ -197,12 +197,12 @@ import Testing
   @Test(.needsLab) func aRepairWarnsOfTheFaultsThatItLeaves() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }
-    try lab.require("systemctl disable corosync", on: "tres")
+    try lab.require("chmod 644 /etc/corosync/authkey", on: "tres")
     try lab.require("systemctl stop corosync; rm \(Self.file)", on: "dos")
     try lab.require(Self.awaitingMembers(2))
     let plan = try lab.planOfDryRun("corosync-edit doctor --fix")
-    let warning = "warning: tres: corosync is not enabled at boot, unlike on other nodes"
-    #expect(plan.filter { $0.hasPrefix("warning: ") } == ["\(warning)"])
+    let warnings = plan.filter { $0.hasPrefix("warning: ") }
+    #expect(warnings.count == 1 && warnings[0].contains(/tres: .* readable by users/), "\(plan)")
     try check(Row("doctor --fix"), on: lab, among: ClusterTests.nodes)
   }
 

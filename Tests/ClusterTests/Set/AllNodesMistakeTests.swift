@@ -128,8 +128,7 @@ extension JobTests {
       let forced = try edit("set", "totem.token", "5300", "--yes", "--force", "members")
       #expect(
         forced.errors.contains(
-          "tres has the old file, with which its corosync can't join; run: "
-            + "corosync-edit doctor --fix"), "\(forced)")
+          "left to do for tres:\n  tres keeps the old file"), "\(forced)")
       _ = try edit("doctor", "--fix", "--yes")
       try lab.waitForMembership()
       #expect(try lab.commonFile().contains("token: 5300\n"))

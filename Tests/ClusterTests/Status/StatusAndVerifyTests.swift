@@ -230,7 +230,7 @@ extension ClusterTests {
       let before = try CommandFile.identity(of: live)
       let refused = try lab.edit("set", "totem.downcheck", "1100", "--yes")
       #expect(refused.status == 1, "\(refused)")
-      #expect(refused.errors.contains("tres is offline [members]"))
+      #expect(refused.errors.contains("tres is not a member [members]"))
       #expect(try CommandFile.identity(of: live) == before)
       let forced = try lab.edit("set", "totem.downcheck", "1100", "--yes", "--force", "members")
       #expect(forced.status == 0, "\(forced)")

@@ -95,12 +95,6 @@ struct DoctorTests {
     Case(kind: .mtuDiffers, commands: ["ip link set eth0 mtu 1500"]) {
       $0.interfaces[0].mtu = 9000
     },
-    Case(kind: .notAtBoot, commands: ["systemctl enable corosync"]) {
-      $0.services?["corosync"]?.file = "disabled"
-    },
-    Case(kind: .notAtBoot, commands: ["systemctl enable corosync"]) {
-      $0.services?["corosync"]?.file = "enabled-runtime"
-    },
     Case(kind: .notAtBoot, commands: ["systemctl unmask --runtime corosync"]) {
       $0.services?["corosync"]?.file = "masked-runtime"
     },
@@ -233,11 +227,28 @@ struct DoctorTests {
     #expect(causes.first?.commands == row.commands)
   }
 
-  @Test func pveClusterStartsADisabledCorosync() {
+  private static func notesOnBoot(of machine: ExaminedMachine) -> [DoctorReport.Finding] {
+    let states = [state(1), state(2), machine].map(\.state)
+    return Diagnosis(of: states, here: "uno").faults.filter { $0.kind == .notAtBoot }
+  }
+
+  @Test(arguments: ["disabled", "enabled-runtime"])
+  func aDisabledCorosyncIsANote(unitFile: String) {
     var machine = Self.state(3)
+    machine.services?["corosync"]?.file = unitFile
+    let notes = Self.notesOnBoot(of: machine).map(\.cause)
+    #expect(notes.map(\.isNote) == [true] && notes[0].commands == ["systemctl enable corosync"])
+    machine.services?["pacemaker"] = .init(load: "loaded", active: "active", file: "enabled")
+    #expect(Self.notesOnBoot(of: machine).isEmpty, "Pacemaker starts corosync")
+  }
+
+  @Test func onProxmoxADisabledCorosyncIsANoteAlthoughPveClusterStartsIt() {
+    var machine = Self.state(3)
+    machine.proxmox = PmxcfsState(isMounted: true, localProcess: nil, file: machine.report.file)
     machine.services?["corosync"]?.file = "disabled"
     machine.services?["pve-cluster"] = .init(load: "loaded", active: "active", file: "enabled")
-    #expect(Self.causes(machine).isEmpty)
+    let notes = Self.notesOnBoot(of: machine).map(\.cause)
+    #expect(notes.map(\.isNote) == [true] && notes[0].message.contains("only if another service"))
   }
 
   /// Only from 3.1.10 on corosync reads this key, and refuses such a value.

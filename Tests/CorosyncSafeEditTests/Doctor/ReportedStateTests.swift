@@ -80,11 +80,11 @@ struct ReportedStateTests {
   @Test func `one fault of two machines is one entry in the text`() {
     var machines = machines()
     for index in [0, 2] { machines[index].services?["corosync"]?.file = "disabled" }
-    let causes = report(machines).causes
-    #expect(causes.map(\.node) == [nil, "tres"])
+    let notes = report(machines).notes
+    #expect(notes.map(\.node) == [nil, "tres"])
     #expect(
-      causes.lines == [
-        "warning: uno, tres: corosync is not enabled at boot, unlike on other nodes",
+      notes.lines == [
+        "note: uno, tres: corosync is not enabled at boot, unlike on other nodes",
         "  run on uno: systemctl enable corosync", "  run on tres: systemctl enable corosync",
       ])
   }

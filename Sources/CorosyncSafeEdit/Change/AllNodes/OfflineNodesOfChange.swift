@@ -46,12 +46,11 @@ struct OfflineNodesOfChange {
 
   /// Returns the objection to other changes, with the commands that close this one.
   func objection(in live: Configuration, _ state: ClusterState?, _ host: HostReader?) -> Objection {
-    let names = list(nodes.sorted().map(live.label(of:)))
-    let verb = nodes.count == 1 ? "is" : "are"
+    let names = nodes.sorted().map(live.label(of:))
     return Objection(
       id: Preflight.Check.members.rawValue,
-      message: "change \(entry) is still open, because \(names) \(verb) offline",
-      advice: "bring \(names) back online" + alternative(in: live, state, host))
+      message: "change \(entry) is still open, because \(notMembers(names))",
+      advice: "bring \(list(names)) back" + alternative(in: live, state, host))
   }
 
   /// Returns the end of the advice: how to go on without the nodes, if that is known to be possible.

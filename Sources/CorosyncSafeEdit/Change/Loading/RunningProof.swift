@@ -29,7 +29,7 @@ public struct RunningProof: Sendable {
 
   /// The differences between the cluster and the file, one clause each.
   var differences: [String] {
-    away.map { "\(configuration.label(of: $0)) is offline" }
+    away.map { notMembers([configuration.label(of: $0)]) }
       + failures.map { $0.message(in: configuration, version: verification.version) }
       + [copyFault].compactMap(\.self)
   }

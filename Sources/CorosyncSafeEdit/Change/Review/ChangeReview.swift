@@ -52,6 +52,7 @@ extension SafeEditor {
 extension ReadsLocalNode {
   /// Returns the tasks after a change that has begun earlier.
   func tasks(afterChanging old: Configuration, to new: Configuration) -> [ShownPlan.Tasks] {
-    ChangeReview(of: ReviewedChange(from: old, to: new, on: localNode)).shown.afterwards
+    let review = ChangeReview(of: ReviewedChange(from: old, to: new, on: localNode))
+    return review.shown.afterwards + tasksForAbsentNodes(afterChanging: old, to: new)
   }
 }

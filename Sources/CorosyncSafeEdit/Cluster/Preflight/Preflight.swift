@@ -64,7 +64,7 @@ public enum Preflight {
     let replaced = replacedLinks(in: configuration.pinning(outdated), by: candidate)
     return [
       checkQuorum(configuration, state, host, isNeeded: needsQuorum),
-      checkMembers(configuration, state, staying, isOfProxmox: needsQuorum),
+      checkMembers(from: configuration, to: candidate, in: state, isOfProxmox: needsQuorum),
       checkVersion(configuration, state),
       checkLinks(configuration, state, staying, besides: replaced),
     ].compactMap(\.self)
@@ -92,18 +92,18 @@ public enum Preflight {
       advice: advice, isForcible: !isNeeded)
   }
 
-  private static func checkMembers(
-    _ configuration: Configuration, _ state: ClusterState, _ staying: [NodeID: Node],
-    isOfProxmox: Bool
+  /// `supplied` has the labels of the nodes that get the new file although they are not members.
+  static func checkMembers(
+    from old: Configuration, to new: Configuration, in state: ClusterState, isOfProxmox: Bool,
+    besides supplied: [String] = []
   ) -> Finding? {
-    let away = configuration.nodes(in: Set(staying.keys).subtracting(state.joinedIDs))
+    let away = old.nodes(in: new.nodeIDs.subtracting(state.joinedIDs))
     if away.isEmpty { return nil }
+    let missed = MissedChange(
+      from: old, to: new, in: state, isOfProxmox: isOfProxmox, besides: supplied)
     return Finding(
-      check: .members,
-      message: "\(list(away.map { escaped($0.label) })) \(away.count > 1 ? "are" : "is") offline",
-      risk:
-        "corosync exits on a node that rejoins with the old file, so copy the new file there "
-        + "before you start it" + (isOfProxmox ? ". \(ConfigVersionExit.risk)" : ""),
+      check: .members, message: notMembers(away.map { escaped($0.label) }),
+      risk: missed?.task ?? "the cluster lacks the votes of the missing nodes meanwhile",
       advice: "to find the cause: \(away.doctorCommand)")
   }
 
@@ -153,6 +153,11 @@ public enum Preflight {
       advice: "to find the cause: "
         + "\(configuration.nodes(in: Set(down.map(\.peer))).doctorCommand)")
   }
+}
+
+/// Returns the clause for nodes that the membership lacks; their machines may well be online.
+func notMembers(_ names: [String]) -> String {
+  "\(list(names)) \(names.count == 1 ? "is not a member" : "are not members")"
 }
 
 extension Objection {

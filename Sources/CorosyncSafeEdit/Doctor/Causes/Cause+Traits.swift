@@ -94,7 +94,7 @@ extension Cause.Kind {
     case .startLimit: [.blocksJoin, .preventsStart, .explainsStop]
     case .corosyncCrashed, .corosyncFailed, .startFailed, .corosyncNotStarted:
       [.blocksJoin, .ofStoppedDaemon, .symptomOfMove]
-    case .corosyncSilent: [.blocksJoin]
+    case .corosyncSilent, .pacemakerStuck: [.blocksJoin]
 
     // The network between the machines.
     case .addressOutdated: [.blocksJoin, .endedByMove]

@@ -51,6 +51,7 @@ package struct Cause: Sendable, Hashable {
     case startFailed = "start-failed"
     case corosyncNotStarted = "corosync-not-started"
     case corosyncSilent = "corosync-silent"
+    case pacemakerStuck = "pacemaker-stuck"
 
     // The network between the machines.
     case addressOutdated = "address-outdated"

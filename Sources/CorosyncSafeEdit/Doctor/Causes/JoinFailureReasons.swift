@@ -57,13 +57,6 @@ extension Diagnosis {
 }
 
 extension SafeEditor {
-  /// Returns the reports of the machines of nodes, in the order of the nodes; empty if the change
-  /// is only for this node.
-  package func reports(of nodes: [Node]) -> [Result<MachineState, UnreachableNode>] {
-    guard let reach = options.reach, !nodes.isEmpty else { return [] }
-    return reach.reports(of: nodes.map { reach.destination(of: $0) })
-  }
-
   /// Returns the reasons why this machine's corosync does not run.
   ///
   /// Returns nil if corosync runs, if it would start with another file, and for users other than

@@ -40,7 +40,10 @@ package struct MachineCheckResults: Sendable {
       causes += found
     }
     causes += [obstacle].compactMap(\.self) + machine.steps.causes + machine.postponed
-    if !machine.state.isRunning, obstacle?.kind != .corosyncNotStarted {
+    if obstacle?.kind == .corosyncNotStarted {
+      // The command that starts a disabled corosync enables it too.
+      causes.removeAll { $0.kind == .notAtBoot && $0.isNote }
+    } else if !machine.state.isRunning {
       causes.append(machine.ending(.corosyncNotStarted, "corosync is not running"))
     }
     causes.sort { $0.kind < $1.kind }

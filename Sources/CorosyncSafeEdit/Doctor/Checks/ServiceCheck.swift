@@ -36,13 +36,28 @@ enum ServiceCheck: MachineCheck {
         advice: "when the node can briefly leave the cluster: "
           + "\(InitSystem.ending(process)) && systemctl start corosync")
     }
-    let staysDownAtBoot = service.isDisabledAtBoot && !diagnostics.startsCorosyncAtBoot
-    let ofOthers = machine.others.compactMap(\.diagnostics)
-    let othersStart = ofOthers.contains(where: \.startsCorosyncAtBoot)
-    guard staysDownAtBoot, othersStart else { return .sound }
-    return .problem(
-      .notAtBoot, "corosync is not enabled at boot, unlike on other nodes",
-      commands: ["systemctl enable corosync"])
+    guard service.isDisabledAtBoot, let message = riskAtBoot(machine, diagnostics) else {
+      return .sound
+    }
+    // Sites with Pacemaker do this on purpose, so that a fenced node waits for the operator.
+    let note = Cause(
+      kind: .notAtBoot, message: message, commands: ["systemctl enable corosync"], isNote: true)
+    return .found([note])
+  }
+
+  /// Returns what a disabled corosync means for the next boot; nil if that is usual in the cluster.
+  private static func riskAtBoot(_ machine: MachineCheckInput, _ diagnostics: MachineDiagnostics)
+    -> String?
+  {
+    let isOfProxmox = diagnostics.proxmox != nil
+    if diagnostics.startsCorosyncAtBoot {
+      return isOfProxmox
+        ? "corosync is not enabled, so it starts at boot only if another service pulls it in" : nil
+    }
+    if machine.others.compactMap(\.diagnostics).contains(where: \.startsCorosyncAtBoot) {
+      return "corosync is not enabled at boot, unlike on other nodes"
+    }
+    return isOfProxmox ? "corosync is not enabled at boot" : nil
   }
 
   /// Returns the way in which the last run failed; nil if it did not.

@@ -18,6 +18,9 @@ struct DaemonPlanner {
 
     /// corosync is stopped and disabled on purpose.
     case disabled
+
+    /// corosync has to restart, but only a loss of power ends it safely.
+    case stuck(StallingNode)
   }
 
   let survey: Survey
@@ -37,7 +40,16 @@ struct DaemonPlanner {
     guard let running = machine.running else { return decision(forStopped: machine) }
     if goal.startsCold { return .restart() }
     if target.hasMember(machine) { return decision(forMember: machine, running) }
-    return decision(forOutsider: machine)
+    let decision = decision(forOutsider: machine)
+    guard case .restart = decision, let stalling = stalling(machine), stalling.ending == nil else {
+      return decision
+    }
+    return .stuck(stalling)
+  }
+
+  /// Returns nil in a move, whose members don't run the file yet.
+  func stalling(_ machine: SurveyedMachine) -> StallingNode? {
+    goal.awaitsMembers ? nil : StallingNode(machine, beside: target)
   }
 
   private func decision(forStopped machine: SurveyedMachine) -> Decision {
@@ -223,13 +235,19 @@ struct DaemonPlanner {
     return peers.contains(where: isOutOfReach)
   }
 
+  /// Returns the services that most of the other machines start at boot.
+  func servicesAtBoot(besides machine: SurveyedMachine) -> [SystemService] {
+    let peers = peers(of: machine)
+    return SystemService.stack.reversed().filter { service in
+      peers.count { $0.state[service].isEnabled } * 2 > peers.count
+    }
+  }
+
   /// True if a service is stopped and disabled on a machine, but enabled on most of the others.
   func isDisabledOnPurpose(_ service: SystemService, on machine: SurveyedMachine) -> Bool {
     let own = machine.state[service]
     if own.isRunning || own.isEnabled || machine.pendingServices.contains(service) { return false }
-    let peers = peers(of: machine)
-    let enabledPeers = peers.count { $0.state[service].isEnabled }
-    return enabledPeers * 2 > peers.count
+    return servicesAtBoot(besides: machine).contains(service)
   }
 }
 

@@ -42,7 +42,15 @@ struct MachineStepPlanner {
       if steps.startsCorosync {
         plan.warnings += warningsOfDisabledPacemaker(on: machine) + warningsOfDevice(on: machine)
       }
+      if steps.stallEnding == .kill {
+        plan.warnings.append(
+          "corosync will be killed on \(escaped(machine.label)), because Pacemaker can't stop "
+            + "there; that node runs no resources")
+      }
       switch decision {
+      case .stuck(let node):
+        plan.obstacles[machine.label] = node.cause(
+          hasFile: machine.state.bytes == file.document.bytes)
       case .cutOff: plan.cutOff.insert(machine.label)
       case .disabled: plan.obstacles[machine.label] = disabledCorosync(on: machine)
       case .reload(let objections), .restart(let objections): plan.objections += objections
@@ -65,6 +73,7 @@ struct MachineStepPlanner {
     if target.isRaised, !overview.touchesDaemons { steps.replacedFile = nil }
 
     steps.daemon = decision.action
+    if steps.daemon == .restart { steps.stallEnding = daemons.stalling(machine)?.ending }
     if case .keep = decision, overview.reloadsMembers, target.hasMember(machine) {
       steps.daemon = .reload
     }
@@ -200,10 +209,14 @@ struct MachineStepPlanner {
   }
 
   private func disabledCorosync(on machine: SurveyedMachine) -> Cause {
-    Cause(
+    let enabled = daemons.servicesAtBoot(besides: machine).filter(
+      ServicesAtBoot.candidates.contains)
+    let command = ServicesAtBoot.commandToStart(
+      withPacemaker: machine.state.usesPacemaker, enabledOnMembers: enabled)
+    return Cause(
       kind: .corosyncNotStarted,
       message: "corosync is not running, and is disabled, so a repair does not start it",
-      commands: [machine.state.systemctl(.start)])
+      commands: [command])
   }
 }
 
@@ -223,7 +236,7 @@ extension DaemonPlanner.Decision {
     case .start: .start
     case .reload: .reload
     case .restart: .restart
-    case .keep, .cutOff, .disabled: nil
+    case .keep, .cutOff, .disabled, .stuck: nil
     }
   }
 
@@ -231,7 +244,7 @@ extension DaemonPlanner.Decision {
   fileprivate var joins: Bool {
     switch self {
     case .keep, .start, .reload, .restart: true
-    case .cutOff, .disabled: false
+    case .cutOff, .disabled, .stuck: false
     }
   }
 }

@@ -5,7 +5,8 @@ import SystemPackage
 extension RepairPlan {
   /// A step of the repair as a whole; the cases are in the order in which they are made.
   enum Phase: CaseIterable {
-    case closeChanges, stop, copyKey, writeFiles, reload, start, writeSharedFile, startServices
+    case closeChanges, writeFilesFirst, stop, copyKey, writeFiles
+    case reload, start, writeSharedFile, startServices
   }
 
   /// The phases that have something to do.
@@ -21,9 +22,10 @@ extension RepairPlan {
     let concerned = machines.filter { machine in
       switch phase {
       case .closeChanges: machine.closesChanges
+      case .writeFilesFirst: machine.replacedFile != nil && machine.stallEnding != nil
       case .stop: machine.daemon == .restart
       case .copyKey: machine.replacesKey
-      case .writeFiles: machine.replacedFile != nil
+      case .writeFiles: machine.replacedFile != nil && machine.stallEnding == nil
       case .reload: machine.daemon == .reload
       case .start: machine.startsCorosync
       case .writeSharedFile: false
@@ -38,6 +40,7 @@ extension RepairPlan {
     let names = list(labels(in: phase).map { escaped($0) })
     return switch phase {
     case .closeChanges: "close unfinished changes"
+    case .writeFilesFirst: "write corosync.conf on \(names)"
     case .stop: "stop corosync on \(names)"
     case .copyKey: "copy the authkey"
     case .writeFiles: "write corosync.conf"

@@ -10,6 +10,14 @@ package struct RepairPlan: Sendable {
       case reload
     }
 
+    /// The way to stop the corosync of a ``StallingNode``.
+    enum StallEnding {
+      case kill
+
+      /// Pacemaker is stopped first, as usual; if that fails, the machine has to be powered off.
+      case orderlyStop
+    }
+
     let label: String
 
     /// The faults that the steps correct; empty if they are only needed for other machines.
@@ -30,6 +38,9 @@ package struct RepairPlan: Sendable {
 
     /// What is done to corosync; nil if it stays as it is.
     var daemon: DaemonAction?
+
+    /// Nil unless a ``StallingNode`` restarts; it gets the file first, for whatever ends its corosync.
+    var stallEnding: StallEnding?
 
     /// The running services that are stopped before corosync, in this order.
     var stoppedServices: [SystemService] = []

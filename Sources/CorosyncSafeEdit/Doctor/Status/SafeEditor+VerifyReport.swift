@@ -103,16 +103,17 @@ extension SafeEditor {
     }
     return nodes.map(\.label).map { label in
       let check = diagnosis.flatMap { JoinFailureReasons(of: label, in: $0) }
-      let reason =
+      let failure = diagnosis?.survey.unreachable.first { $0.label == label }
+      let description =
         if let check {
-          ": " + check.problems.joined(separator: "; ")
-        } else if let failure = diagnosis?.survey.unreachable.first(where: { $0.label == label }) {
-          ", and \(failure.problem)"
+          "\(notMembers([label])): \(check.problems.joined(separator: "; "))"
+        } else if let failure {
+          "\(failure.isReached ? notMembers([label]) : "\(label) is offline"), and \(failure.problem)"
         } else {
-          ""
+          "\(label) is offline"
         }
       return VerifyReport.Problem(
-        kind: .nodeAway, node: label, description: "\(label) is offline\(reason)", joinCheck: check)
+        kind: .nodeAway, node: label, description: description, joinCheck: check)
     }
   }
 }

@@ -69,6 +69,10 @@ extension MachineDiagnostics {
     if diagnostics.watch?.isProlonged == true, let settings = watched?.logging.settings {
       diagnostics.repeatedLogLines = RepeatedLogLine.here(settings, hidingSecretsOf: file)
     }
+    // A corosync that stalls the members may have been too busy to answer.
+    if machine.cluster?.isQuorate != true, machine.pacemaker?.isRunning == true, let watched {
+      diagnostics.hasHadQuorum = QuorumSinceBoot.here(watched.logging.settings)
+    }
     diagnostics.requestTime = requestTime
     diagnostics.time = LocalDateTime.now.seconds
     machine.diagnostics = .known(diagnostics)

@@ -12,10 +12,11 @@ extension CheckDescription {
     CheckDescription(
       "members",
       """
-      Every node that remains in the nodelist must be a member. If a node rejoins with an old \
-      file, its corosync exits on seeing the new version. Copy the new file to that node before \
-      corosync starts there. \(ConfigVersionExit.risk). On Proxmox VE, the check also fails if a \
-      member or its pmxcfs hangs, or if that pmxcfs has left the cluster.
+      Every node that remains in the nodelist must be a member. A node that misses the change \
+      keeps the old file, and the plan says how to bring it back. If a node was added meanwhile, \
+      its corosync stalls all members. Otherwise it usually exits on seeing the new version. \
+      \(ConfigVersionExit.risk). On Proxmox VE, the check also fails if a member or its pmxcfs \
+      hangs, or if that pmxcfs has left the cluster.
       """),
     CheckDescription(
       "version",

@@ -91,7 +91,7 @@ struct LogExcerpt {
 
   /// Returns the last lines in the output of a command that may have an event; nil if it fails.
   private static func lines(of command: ShellCommand) -> [String]? {
-    let texts = LogEvent.texts + [unreadMark]
+    let texts = LogEvent.texts + [QuorumSinceBoot.text, unreadMark]
     let search = ShellCommand(words: ["grep", "-aF"] + texts.flatMap { ["-e", $0] })
     return output(
       of: "\(command) 2>/dev/null | LC_ALL=C \(search) | cut -b -300 | tail -n \(lineLimit)")

@@ -119,6 +119,14 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
 
   func isOnline(_ id: UInt32) -> Bool { nodes.contains { $0.id == id && $0.isOnline } }
 
+  /// True if a quorate DC knows that a node has stopped in order or was fenced, and runs nothing.
+  func isCleanlyOffline(_ id: UInt32) -> Bool {
+    guard controller != nil, lacksQuorum != true, activeResources(on: id).isEmpty else {
+      return false
+    }
+    return nodes.contains { $0.id == id && !$0.isOnline && !$0.isUnclean }
+  }
+
   var description: String {
     var facts = [controller.map { "DC: \(escaped($0))" } ?? "no DC"]
     facts += nodes.filter(\.isUnclean).map { "unclean: \(escaped($0.name))" }

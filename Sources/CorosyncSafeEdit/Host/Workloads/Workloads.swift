@@ -17,6 +17,9 @@ package struct Workloads: Codable, Sendable, Hashable {
   /// The lockspaces of DLM, as GFS2 and lvmlockd use them; they don't survive a stop of corosync.
   var lockspaces: [String] = []
 
+  /// True if dlm_controld runs, even without a lockspace; nil means false.
+  var runsDLM: Bool?
+
   /// The reads that failed, one clause each; the other properties may then lack something.
   var readFailures: [String]?
 
@@ -28,6 +31,7 @@ package struct Workloads: Codable, Sendable, Hashable {
     var workloads = Workloads(
       watchdog: HAWatchdog(ProxmoxHAState(in: files), sbd), hasSBDDisk: sbd?.hasDisk == true,
       lockspaces: DLMState.lockspaces(in: files))
+    if files.exists("/run/dlm_controld/dlm_controld.pid") { workloads.runsDLM = true }
     if PacemakerFacts.isRunning(in: files) != false {
       workloads.pacemaker = .here()
       if workloads.pacemaker == nil {
@@ -72,6 +76,14 @@ extension Workloads {
   /// The ``readFailures`` as objections.
   var readObjections: [Objection] {
     (readFailures ?? []).map { Objection(WorkloadsUnknownHazard.hazard(readFailure: $0)) }
+  }
+
+  /// Why a sudden end of corosync could reset or fence the machine, as one clause; nil if it can't.
+  var reasonAgainstKill: String? {
+    if let failure = readFailures?.first { return "its workloads are unknown: \(failure)" }
+    if hasSBD { return "SBD runs there" }
+    if watchdog != nil { return "a watchdog is armed there" }
+    return runsDLM == true || !lockspaces.isEmpty ? "DLM runs there" : nil
   }
 
   /// Returns the objections of the watchdog and of DLM to stopping corosync for a moment.

@@ -6,6 +6,8 @@ extension RepairExecution {
   func stop() throws {
     perform(.repair(.saveDatabase(copies: copies)), on: labels(where: \.savesDatabase))
     try requireQuorateMachines()
+    let stalling = labels { $0.stallEnding != nil }
+    for label in labels(where: { $0.stallEnding == .kill }) { killDaemon(on: label) }
     for service in SystemService.stack {
       let stopping = labels { steps in
         guard steps.daemon == .restart else { return false }
@@ -13,7 +15,20 @@ extension RepairExecution {
       }
       perform(.service(service, .stop), on: stopping)
     }
+    for label in stalling where failed.contains(label) {
+      if (try? surveyor[label]?.state())?.isRunning == false { continue }
+      failures.append(
+        Objection(node: label, message: "corosync did not stop", advice: StallingNode.powerOff))
+    }
     try requireQuorateMachines()
+  }
+
+  /// Pacemaker then stops at once, like the other services that need corosync.
+  private func killDaemon(on label: String) {
+    guard let process = survey[label]?.diagnostics?.process,
+      let start = survey[label]?.state.daemonStart
+    else { return }
+    perform(.repair(.killDaemon(process: process, start: start)), on: [label])
   }
 
   func reload() throws {

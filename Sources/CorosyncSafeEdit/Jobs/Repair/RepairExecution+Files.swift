@@ -31,9 +31,9 @@ extension RepairExecution {
       PortableFileAccess?.self, from: ask(label, .repair(.readAccess(path: path))))
   }
 
-  func writeFiles() throws {
+  func writeFiles(on machines: [String]) throws {
     saveEdits()
-    let outdated = labels { $0.replacedFile != nil }
+    let outdated = labels { machines.contains($0.label) }
     let access = accessForNewFiles(on: outdated)
     // The machines may have the file at different paths, and each path needs a request of its own.
     for path in outdated.compactMap({ survey[$0]?.state.path }).uniqued() {
@@ -71,7 +71,7 @@ extension RepairExecution {
   ///
   /// Otherwise `apply` would take them for outdated files.
   private func saveEdits() {
-    // Two phases call this, and only the first one saves the edits.
+    // Several phases call this, and only the first one saves the edits.
     guard savedEdits.isEmpty, let target = plan.target else { return }
     for (index, edit) in plan.edits.enumerated() {
       let node = plan.expectedMembers.contains(surveyor.here) ? surveyor.here : edit.holder

@@ -109,7 +109,7 @@ final class RepairExecution {
     case .closeChanges: try closeChanges()
     case .stop: try stop()
     case .copyKey: try copyKey()
-    case .writeFiles: try writeFiles()
+    case .writeFilesFirst, .writeFiles: try writeFiles(on: plan.labels(in: phase))
     case .reload: try reload()
     case .start: try start()
     case .writeSharedFile: try writeSharedFile()

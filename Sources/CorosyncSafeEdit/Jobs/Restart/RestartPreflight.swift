@@ -166,7 +166,7 @@ struct RestartPreflight {
         Objection(
           id: Workloads.CheckID.pacemakerUnsettled.rawValue,
           message:
-            "\(escaped(node.name)) is offline, and Pacemaker would fence it after the restart",
+            "\(escaped(node.name)) is offline in Pacemaker, which would fence it after the restart",
           advice: "first start Pacemaker there", isForcible: true))
     }
     return objections

@@ -23,6 +23,11 @@ struct JobPlan {
   /// The dry run of the job's change of the file; nil if there is none.
   var change: EditOutcome?
 
+  var rehearsal = Rehearsal.firstChange
+
+  /// The labels of the nodes that are no machines of the job, and get its files all the same.
+  var recipients: [String] = []
+
   /// True if the steps that can be undone were made by a program that left no record.
   var isPastReturn = false
 

@@ -41,6 +41,9 @@ final class JobContext {
   /// The services that this program has started anew.
   var restarted: Set<SystemService> = []
 
+  /// What the job has achieved besides its steps, one clause each, for the end of its summary.
+  var furtherResults: [String] = []
+
   /// The key that this program gives to machines if the job has given none yet; never recorded.
   lazy var newKey = runner.machine.randomBytes(RenewKeyJob.size)
 

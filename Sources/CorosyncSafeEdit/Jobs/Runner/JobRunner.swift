@@ -123,6 +123,9 @@ public struct JobRunner: Sendable {
       if hasWork, !plan.isPastReturn {
         if !isPartOfChange { plan.shown.warn(try context.checkPmxcfs()) }
         plan.shown.warn(try context.checkNameLookups(of: plan.job))
+        try context.rehearse(plan)
+        let missed = try context.missedChange(of: plan.job, besides: plan.recipients)
+        if let missed { plan.shown.afterwards.append(missed.tasks) }
       }
       return PreparedJob(plan, try newRecord(of: plan, job.subject, context), context)
     } catch {

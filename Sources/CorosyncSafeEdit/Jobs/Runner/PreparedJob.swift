@@ -437,6 +437,7 @@ package struct PreparedJob: PreparedWork {
       let version = machines.lazy.compactMap(\.configVersion).first
       return "done: \(job.summary(on: context.machines.map { escaped($0.name) }))"
         + (version.map { ", config_version \($0)" } ?? "")
+        + context.furtherResults.map { "; \($0)" }.joined()
     case .unchanged: return "nothing to do: \(plan.whyUnchanged ?? "")"
     case .dryRun: return "dry run: nothing was changed"
     // The user has left machines out, so only the others are known to be unchanged.

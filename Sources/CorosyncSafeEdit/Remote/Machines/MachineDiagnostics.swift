@@ -167,6 +167,11 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   /// The lines that corosync's log repeats most; nil unless the ``watch`` has shown trouble.
   var repeatedLogLines: [RepeatedLogLine]?
 
+  /// True if corosync has had quorum since the boot; nil if the logs don't tell, or were not asked.
+  ///
+  /// They are asked only where Pacemaker runs without quorum.
+  var hasHadQuorum: Bool?
+
   /// The time at which the request arrived, in seconds since 1970.
   ///
   /// All machines get it at once, so the differences between these times are those of the clocks.
@@ -185,6 +190,6 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
     case unreadableRecords, boundPorts, decryptionErrors, requestTime, isDeviceConnected
     case outdatedDeviceSettings, resourceManager, linksWithOutdatedPings, failedReads
     case openSeries, hasEndedAbruptly, watch, packetFilter, eventLog, keysForRestart, isFileUntested
-    case repeatedLogLines
+    case repeatedLogLines, hasHadQuorum
   }
 }

@@ -225,14 +225,15 @@ extension MachineState {
   ///
   /// Stopping corosync stops Pacemaker too, but starting corosync does not start it again.
   package func systemctl(_ action: SystemService.Action) -> ShellCommand {
-    let name = configuration?.totem.clusterName?.value
-    var services = ["corosync"]
-    if let pacemaker {
-      let isConfiguredForThisCluster = pacemaker.clusterName == name
-      if pacemaker.isRunning || isConfiguredForThisCluster { services.append("pacemaker") }
-    }
+    var services = usesPacemaker ? ["corosync", "pacemaker"] : ["corosync"]
     if action == .stop { services.reverse() }
     return ShellCommand(words: ["systemctl", action.rawValue] + services)
+  }
+
+  /// True if Pacemaker runs, or is configured for the cluster of the machine's file.
+  var usesPacemaker: Bool {
+    guard let pacemaker else { return false }
+    return pacemaker.isRunning || pacemaker.clusterName == configuration?.totem.clusterName?.value
   }
 
   var shell: ShellCommandPrefix { ShellCommandPrefix(needsSudo: needsSudo, program: program) }

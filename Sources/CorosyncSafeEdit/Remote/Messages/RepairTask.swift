@@ -28,6 +28,9 @@ enum RepairTask: Codable, Hashable, Sendable {
   case saveEdit(Data, name: String, copies: String)
   case putPacemakerAside
 
+  /// Kill corosync, unless it has quorum, or is no longer the one of this ``MachineState/daemonStart``.
+  case killDaemon(process: Int32, start: String)
+
   /// Make all members of the machine's partition read their files and key files again.
   case reload
 }

@@ -33,6 +33,20 @@ struct AddressOptions: ParsableArguments {
   /// The networks whose sizes are known: the given one, or else those of this machine.
   var knownNetworks: [IPNetwork] { network.map { [$0] } ?? NetworkInterface.networks() }
 
+  /// The options as they are typed.
+  var words: [String] {
+    var words = addresses.flatMap { ["--addr", $0] }
+    if let network { words += ["--network", "\(network)"] }
+    if let hostPartOf { words += ["--host-part-of", "\(hostPartOf)"] }
+    if keepNames { words.append("--keep-names") }
+    return words
+  }
+
+  /// Returns the move of a link to the result of ``source(for:)``.
+  func move(of link: LinkNumber, to source: LinkAddresses) -> MoveLink {
+    MoveLink(link, to: source, allowsHostNames: keepNames, knownNetworks: knownNetworks)
+  }
+
   func validate() throws {
     if hostPartOf != nil, network == nil {
       throw ValidationError("--host-part-of needs --network")

@@ -87,7 +87,20 @@ struct LinkAddCommand: ChangingCommand {
       link, addresses: source, settings: settings.settings, allowsHostNames: addresses.keepNames,
       knownNetworks: addresses.knownNetworks, ifNeeded: ifNeeded.isGiven,
       advice: { $0.advice(for: file, isRunning: isRunning) })
+    frontEnd.findCauseOfRefusal = { edit, editor in
+      editor.move(insteadOfAddition: edit) { addresses.move(of: $0, to: source) }
+        .map { refusal(advisingToMove: $0.link) }
+    }
     try frontEnd.run(.operations([addition]))
+  }
+
+  private func refusal(advisingToMove dead: LinkNumber) -> CommandError {
+    let command: ShellCommand = "corosync-edit link move \("\(dead)") \(addresses.words)"
+    return CommandError(
+      .refused,
+      "the nodes don't reach each other on link \(dead), their only one, so they can't load "
+        + "another; nothing was written",
+      hints: ["move that link to the new addresses instead: \(here: command)"])
   }
 }
 
@@ -215,9 +228,6 @@ struct LinkMoveCommand: ChangingCommand {
       return
     }
     let source = try addresses.source(for: &frontEnd)
-    let move = MoveLink(
-      link, to: source, allowsHostNames: addresses.keepNames,
-      knownNetworks: addresses.knownNetworks)
-    try frontEnd.run(.operations([move]), inSteps: true)
+    try frontEnd.run(.operations([addresses.move(of: link, to: source)]), inSteps: true)
   }
 }

@@ -51,7 +51,7 @@ import Testing
     }
     let findings = try #require(try bench.refusal { try bench.setToken() }).preflight
     #expect(findings.map(\.check) == [.quorum, .members])
-    #expect(findings.last?.message == "dos and tres are offline")
+    #expect(findings.last?.message == "dos and tres are not members")
   }
 
   @Test(arguments: [
@@ -69,7 +69,7 @@ import Testing
     let bench = try TwinBench(TwinBench.old.replacing("name: tres", with: "name: t\u{1B}[2J"))
     bench.cluster.change { $0.nodes[2].isJoined = false }
     let message = try #require(try bench.refusal { try bench.setToken() }).preflight.first?.message
-    #expect(message == "t\\x1B[2J is offline")
+    #expect(message == "t\\x1B[2J is not a member")
   }
 
   @Test func countsForADryRunToo() throws {
@@ -98,7 +98,7 @@ import Testing
     let objections = try bench.refusal {
       try bench.run(.operations([RemoveNode(NodeID(rawValue: 2))]))
     }
-    #expect(objections?.preflight.map(\.message) == ["tres is offline"])
+    #expect(objections?.preflight.map(\.message) == ["tres is not a member"])
   }
 
   @Test func aLinkThatGoesNeedNotBeConnected() throws {

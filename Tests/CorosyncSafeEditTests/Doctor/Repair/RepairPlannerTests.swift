@@ -47,6 +47,9 @@ struct RepairPlannerTests {
     var workloads = Workloads()
     var pacemaker = SystemService.State()
 
+    /// What its logs say about quorum since the boot.
+    var hasHadQuorum: Bool?
+
     func surveyed(as number: Int) -> SurveyedMachine {
       let loaded = running.map { Configuration(Document(Array($0.utf8))) }
       var state = MachineState(
@@ -67,6 +70,13 @@ struct RepairPlannerTests {
       let services = SystemService.stack.map { ($0.name, $0 == .pacemaker ? pacemaker : .init()) }
       state.services = .known(Dictionary(keepingFirst: services))
       state.workloads = .known(workloads)
+      if let hasHadQuorum {
+        var diagnostics = MachineDiagnostics(
+          time: 0, manager: .systemd, interfaces: [], isStopped: false, folderFaults: [],
+          portHolders: [], hasDeviceCertificates: false, logged: [:])
+        diagnostics.hasHadQuorum = hasHadQuorum
+        state.diagnostics = .known(diagnostics)
+      }
       var facts = RepairFacts()
       facts.running = running.map { Data($0.utf8) }
       facts.keys[Configuration.usualKeyPath] = .init(
@@ -384,5 +394,67 @@ struct RepairPlannerTests {
     let plan = plan(
       member, member, Machine(file: heavy, running: nil, changes: [change]), from: "tres")
     #expect(Set(plan.objections.map(\.id)).contains("quorum-lost"))
+  }
+}
+
+// MARK: A node that stalls the members
+
+extension RepairPlannerTests {
+  private static func status(controller: String?, isDosUnclean: Bool = false) -> PacemakerStatus {
+    let xml = """
+      <current_dc \(controller.map { "name=\"\($0)\"" } ?? "")/>
+      <node name="dos" id="2" type="member" online="false" unclean="\(isDosUnclean)"/>
+      """
+    return PacemakerStatus(xml: Array(xml.utf8))
+  }
+
+  /// Plans for a cluster in which dos has missed the addition of tres.
+  private func planOfStall(_ change: (_ dos: inout Machine, _ member: inout Machine) -> Void)
+    -> RepairPlan
+  {
+    let old = Self.file(addresses: ["10.0.0.1", "10.0.0.2"])
+    var dos = Machine(file: old, running: old, members: [2], hasHadQuorum: false)
+    var uno = Machine(file: Self.file(version: 2), running: Self.file(version: 2), members: [1, 3])
+    dos.pacemaker = .init(isInstalled: true, isRunning: true)
+    dos.workloads.pacemaker = Self.status(controller: nil)
+    uno.pacemaker = dos.pacemaker
+    uno.workloads = Workloads(pacemaker: Self.status(controller: "uno"), readFailures: [])
+    var tres = uno
+    change(&dos, &tres)
+    return plan(uno, dos, tres)
+  }
+
+  @Test func aStallingNodeThatRunsNothingIsKilledAfterItHasTheFile() {
+    let plan = planOfStall { _, _ in }
+    #expect(plan["dos"]?.stallEnding == .kill)
+    #expect(plan.phases == [.writeFilesFirst, .stop, .start, .startServices])
+  }
+
+  @Test func anyDoubtForbidsTheKill() {
+    let doubts: [String: (inout Machine, inout Machine) -> Void] = [
+      "it has had quorum": { dos, _ in dos.hasHadQuorum = true },
+      "its logs don't show": { dos, _ in dos.hasHadQuorum = nil },
+      "SBD": { dos, _ in dos.workloads.hasSBDDisk = true },
+      "DLM runs": { dos, _ in dos.workloads.runsDLM = true },
+      "DLM": { dos, _ in dos.workloads.lockspaces = ["gfs"] },
+      "a member": { _, tres in tres.workloads = Workloads(readFailures: ["crm_mon failed"]) },
+      "cleanly": { $1.workloads.pacemaker = Self.status(controller: "uno", isDosUnclean: true) },
+      "cleanly offline": { _, tres in tres.workloads.pacemaker = Self.status(controller: nil) },
+      "unknown": { dos, _ in dos.workloads = Workloads(readFailures: ["crm_mon failed"]) },
+    ]
+    for (reason, doubt) in doubts {
+      let plan = planOfStall(doubt)
+      #expect(plan.phases == [.writeFiles], "\(reason)")
+      #expect(plan.obstacles["dos"]?.message.contains(reason) == true, "\(reason)")
+      #expect(plan.obstacles["dos"]?.advice?.contains("power the machine off") == true)
+    }
+  }
+
+  @Test func aPacemakerWithADCIsAskedToStop() {
+    let plan = planOfStall { dos, _ in
+      dos.hasHadQuorum = true
+      dos.workloads.pacemaker = Self.status(controller: "dos")
+    }
+    #expect(plan["dos"]?.stallEnding == .orderlyStop && plan.phases.first == .writeFilesFirst)
   }
 }
