@@ -16,10 +16,21 @@ struct JobUndoCheck {
 
   /// Throws if the job has to stay open; without a running corosync, the steps say what is wrong.
   func run() throws(StepFailure) {
-    guard let voter = steps.lazy.compactMap(\.voterStoppedByUndo).first,
-      let change = steps.lazy.compactMap({ $0 as? ChangeFile }).first, context.mayHaveChangedFile,
-      let live = try? context.cluster().live, change.isApplied(to: live)
+    guard let voter = steps.lazy.compactMap(\.voterStoppedByUndo).first, !context.members.isEmpty,
+      let live = try? context.cluster().live
     else { return }
+    let change = steps.lazy.compactMap { $0 as? ChangeFile }.first
+    if let change, context.mayHaveChangedFile, change.isApplied(to: live) {
+      try requireUndo(of: change, live)
+    } else {
+      // A machine that replaces another one votes without any change of the file.
+      awaitLossOfSilentMembers(of: live)
+    }
+    try refuseLoss(of: voter, in: try context.cluster().state, live)
+  }
+
+  /// Throws if the file can't be restored now, or if that would do harm.
+  private func requireUndo(of change: ChangeFile, _ live: Configuration) throws(StepFailure) {
     let editor = try context.editor()
     // The guards undo a change that waits for its confirmation, whoever is offline.
     let isLeftToGuards = try refusing(editor.unconfirmedEntry()) != nil
@@ -32,7 +43,6 @@ struct JobUndoCheck {
     // The job stops the machines that it has added.
     harm.removedMembers = []
     try refusing(harm.refuse(unlessForced: editor.perChange.forced))
-    try refuseLoss(of: voter, in: state, live)
   }
 
   /// Gives corosync the time to notice that members have failed, which ssh shows at once.
