@@ -70,6 +70,13 @@ struct SetUpDeviceJob: Job {
     _ = try checkMachines(context)
   }
 
+  func warningsWithFewerMachines(_ context: JobContext) -> [String] {
+    guard needsRestart, let (live, state) = try? context.cluster(),
+      RestartDeviceJob.needsDeviceVote(live, state)
+    else { return [] }
+    return [RestartDeviceJob.lossOfQuorum]
+  }
+
   func summary(on names: [String]) -> String {
     "the device at \(redacted(host)) is voting on \(list(names))"
   }

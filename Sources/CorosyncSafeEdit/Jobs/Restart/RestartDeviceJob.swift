@@ -51,6 +51,8 @@ extension RestartDeviceJob {
     return stopsAll ? [names] : names.map { [$0] }
   }
 
+  static let lossOfQuorum = "the members lose quorum while corosync-qdevice restarts"
+
   /// Throws if the nodes need the device's vote for quorum, or can't reach the host in the file.
   static func check(_ file: Configuration, _ context: JobContext) throws(StepFailure) {
     let (live, state) = try context.cluster()
@@ -58,8 +60,7 @@ extension RestartDeviceJob {
     if needsDeviceVote(live, state) {
       objections.append(
         Objection(
-          forcedBy: Preflight.Check.quorum,
-          "the members lose quorum while corosync-qdevice restarts",
+          forcedBy: Preflight.Check.quorum, lossOfQuorum,
           advice: "first bring the offline nodes back"))
     }
     if let objection = try objectionOfClosedPort(in: file, context) { objections.append(objection) }
@@ -67,7 +68,7 @@ extension RestartDeviceJob {
   }
 
   /// True if the members are quorate only with the vote of the device.
-  private static func needsDeviceVote(_ live: Configuration, _ state: ClusterState) -> Bool {
+  static func needsDeviceVote(_ live: Configuration, _ state: ClusterState) -> Bool {
     guard let quorum = state.quorum, quorum.isQuorate, quorum.device == .cast else { return false }
     return !QuorumSettings(live).canBeQuorate(state.joinedIDs, withDevice: false)
   }
