@@ -220,6 +220,9 @@ extension ChangeRecovery {
       return .failed(reasons: [error.problem])
     }
     guard let cluster else { return waitForStart(unverified, &warnings) }
+    if try isQuorumForced(with: [unverified.live, unverified.beforeThisChange]) {
+      return .failed(reasons: ["a reload would end the quorum that was forced on the members"])
+    }
     let before = try expectedState(held.entry)
     // Verification excuses the links that are down in this state. The user's change gets no such
     // excuse, because it may be why they are down; a rollback does.
@@ -252,6 +255,18 @@ extension ChangeRecovery {
     }
     guard back.reasons.isEmpty else { return .failed(reasons: load.reasons + back.reasons) }
     return .rolledBack(reasons: load.reasons)
+  }
+
+  /// True if the members owe their quorum to lowered expected votes, which each content resets.
+  private func isQuorumForced(with contents: [Configuration]) throws(SafeEditError) -> Bool {
+    guard let state = try clusterState(), let quorum = state.quorum, quorum.isQuorate else {
+      return false
+    }
+    return contents.map { QuorumSettings($0) }.allSatisfy { settings in
+      let allVotes = UInt64(settings.votes(of: settings.ids)) + UInt64(settings.votesOfDevice ?? 0)
+      return quorum.expectedVotes < allVotes
+        && !settings.canBeQuorate(state.joinedIDs, withDevice: quorum.device == .cast)
+    }
   }
 
   /// True if other nodes are known to have the content of a change, or of the one that it undoes.
