@@ -6,8 +6,8 @@ import TestSupport
 /// Something that happens at its time, whoever has the turn.
 enum Event {
   case gather
-  /// A daemon gets a reload; `reload` is its number for the ``LossJudge``.
-  case load(Int, from: Int, reload: Int? = nil)
+  /// Daemons get a reload; `reload` is its number for the ``LossJudge``.
+  case load([Int], from: Int, reload: Int)
   /// pmxcfs replaces the own copy of a node, or asks its corosync for a reload.
   case updateCopy(Int)
   case reload(Int)
@@ -49,7 +49,7 @@ enum Fault: String, CaseIterable {
   case deadNetwork = "a network fails"
   case deadNIC = "a NIC fails"
 
-  private static let ofNetworks: [Fault] = [.deadNetwork, .deadNIC]
+  fileprivate static let ofNetworks: [Fault] = [.deadNetwork, .deadNIC]
 
   /// The faults that end by themselves, and need no ``Networks``.
   static let temporary = allCases.filter { $0 != .lostMachine && !ofNetworks.contains($0) }
@@ -68,6 +68,8 @@ extension World.State {
   mutating func begin(_ fault: Fault, caller: Int) {
     let node = random.chance(50) ? programs[caller].node : random.number(0...(nodes.count - 1))
     tell("FAULT on \(node + 1): \(fault.rawValue)")
+    // The judge counts the failures of networks by itself.
+    if !Fault.ofNetworks.contains(fault) { losses.disturbances += 1 }
     let length = random.pick([Time.milliseconds(300), .seconds(3), .seconds(20), .seconds(90)])
     switch fault {
     case .killedProgram:
@@ -164,7 +166,12 @@ extension World.State {
   mutating func happen(_ event: Event) {
     switch event {
     case .gather: gather()
-    case .load(let node, let source, let reload): load(node, from: source, in: reload)
+    case .load(let members, let source, let reload):
+      for member in members {
+        load(member, from: source, in: reload)
+        observeQuorum()
+      }
+      observeLosses(after: reload)
     case .updateCopy(let node): updateCopy(node)
     case .reload(let node): if nodes[node].corosync.isRunning { reload(from: node) }
     case .joinGroup(let member): joinGroup(member)

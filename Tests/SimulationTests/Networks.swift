@@ -178,7 +178,7 @@ extension World.State {
   mutating func begin(_ outage: Networks.Outage) {
     tell("network \(outage.network) fails")
     networks?.outages.append(outage)
-    losses.lastNetworkFailure = now
+    observeLosses()
     noticeLinks(after: Self.timeToLoseMember)
   }
 

@@ -169,7 +169,9 @@ final class Loaded: Sendable {
 
   let name: String?
   let keyPath: FilePath?
-  let cipher: CmapValue?
+
+  /// The cipher and the hash; empty if packets are neither encrypted nor signed.
+  let encryption: [CmapValue?]
   let links: [LinkNumber: LoadedLink]
 
   /// The timers of the pings of link 0.
@@ -209,7 +211,7 @@ final class Loaded: Sendable {
     keyPath = configuration.keyPath.map { FilePath($0) }
     map = Dictionary(
       configuration.projection.entries.map { ($0.key, $0.value) }, uniquingKeysWith: { $1 })
-    cipher = keyPath == nil ? nil : map["totem.crypto_cipher"]
+    encryption = keyPath == nil ? [] : [map["totem.crypto_cipher"], map["totem.crypto_hash"]]
     links = Dictionary(
       uniqueKeysWithValues: configuration.links.map {
         ($0, LoadedLink($0, of: configuration, hosts: hosts))
@@ -274,11 +276,17 @@ extension World.State {
     expected = nodes[node].corosync.expectedVotes ?? expected
     if hasVotingDevice(node) { votes += nodes[node].corosync.loaded?.deviceVotes ?? 0 }
     let needed = nodes[node].corosync.loaded?.hasTwoNode == true ? 1 : expected / 2 + 1
+    let hasDevice = nodes[node].corosync.loaded?.deviceVotes != 0
     var quorum = ClusterState.QuorumState(
       isQuorate: votes >= needed && !waitsForAll(node), totalVotes: votes, expectedVotes: expected,
-      quorum: needed)
+      quorum: needed, device: hasDevice ? deviceVote(for: node) : nil)
     quorum.hasTwoNode = nodes[node].corosync.loaded?.hasTwoNode
     return quorum
+  }
+
+  func deviceVote(for node: Int) -> ClusterState.DeviceVote {
+    if hasVotingDevice(node) { return .cast }
+    return nodes[node].device.isRunning ? .withheld : .missing
   }
 
   func hasQuorum(_ node: Int) -> Bool {
@@ -335,7 +343,7 @@ extension World.State {
     let own = nodes[node].corosync
     let theirs = nodes[other].corosync
     return own.loaded?.votes[other] != nil && own.loaded?.name == theirs.loaded?.name
-      && own.key == theirs.key && own.loaded?.cipher == theirs.loaded?.cipher
+      && own.key == theirs.key && own.loaded?.encryption == theirs.loaded?.encryption
       && shareLink(node, other)
   }
 
@@ -432,17 +440,17 @@ extension World.State {
 
   /// Makes the members of a node read their files.
   mutating func reload(from node: Int, _ origin: SentReload.Origin = .foreign) {
-    guard site == nil else { return reloadAtOnce(from: node) }
     let number = recordReload(from: node, origin)
+    guard site == nil else { return reloadAtOnce(from: node, as: number) }
     for member in nodes[node].corosync.members.sorted() where areConnected(node, member) {
       let delay = delay(500...20_000, orUpTo: .seconds(4))
       schedule(
-        .load(member, from: node, reload: number),
+        .load([member], from: node, reload: number),
         after: member == node ? random.number(500...5000) : delay)
     }
   }
 
-  mutating func load(_ node: Int, from source: Int, in reload: Int?) {
+  mutating func load(_ node: Int, from source: Int, in reload: Int) {
     guard nodes[node].corosync.isRunning, haveCable(node, source) else { return }
     nodes[node].corosync.reloads += 1
     let bytes = nodes[node].content
@@ -467,7 +475,8 @@ extension World.State {
     }
     // Nodes with different keys stay members until the token is lost.
     let changesHarm = harm.map { new.lines.contains($0.line) != current?.lines.contains($0.line) }
-    if key != nodes[node].corosync.key || new.cipher != current?.cipher || changesHarm == true {
+    let changesEncryption = key != nodes[node].corosync.key || new.encryption != current?.encryption
+    if changesEncryption || changesHarm == true {
       schedule(.gather, after: random.number(.seconds(6)...(.seconds(9))))
     } else if Set(new.votes.keys) != current.map({ Set($0.votes.keys) }) {
       schedule(.gather, after: random.number(.milliseconds(100)...(.seconds(2))))
@@ -476,6 +485,10 @@ extension World.State {
     nodes[node].corosync.pings = current
     nodes[node].corosync.deletedKeys = []
     install(new, on: node)
+    // With ffsplit, corosync-qdevice exits when its votes are gone.
+    if new.deviceVotes == 0, current?.lines.contains("algorithm: ffsplit") == true {
+      nodes[node].device.isRunning = false
+    }
     // The members that remain after a removal are all that `wait_for_all` waits for.
     if nodes[node].corosync.members == Set(new.votes.keys) {
       nodes[node].corosync.hasSeenAll = true
@@ -486,10 +499,7 @@ extension World.State {
     }
     checkMajorities()
     tell("corosync loads version \(new.version) on \(node + 1)")
-    if let reload {
-      losses.reloads[reload].loaded[node] = input(of: node)
-      observeLosses(after: reload)
-    }
+    losses.reloads[reload].loaded[node] = input(of: node)
     for member in nodes.indices where nodes[member].corosync.members.contains(node) {
       if areConnected(member, node) { nodes[member].corosync.versions[node] = new.version }
     }

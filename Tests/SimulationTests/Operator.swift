@@ -7,7 +7,7 @@ import Synchronization
 /// An administrator who has lost a machine for good, and does only what the program advises.
 struct Operator: Sendable {
   private enum Command: Equatable {
-    case removeLostNode, set, sync
+    case removeLostNode, set, sync, confirm
     case recover(SeriesDirection)
   }
 
@@ -20,6 +20,9 @@ struct Operator: Sendable {
 
     /// True if it offers `recover`, `recover --back` and `recover --keep`.
     var offersRecovery = false
+
+    /// True if a change waits for `confirm`.
+    var awaitsConfirmation = false
 
     /// True if it advises `quorum expected`, or has `doctor` decide about that.
     ///
@@ -78,12 +81,17 @@ struct Operator: Sendable {
   /// Repeats a command and follows its advice; returns the last refusal, or nil for a success.
   private func insist(on command: Command, at desk: Int) -> Refusal? {
     var last: Refusal?
-    for _ in 1...8 {
+    for round in 1...8 {
       pause(15)
       simulation.bringBack(director, among: members, patience: 20)
       replaceOlderFiles()
       guard let refusal = runOverriding(command, at: desk) else { return nil }
-      follow(refusal, at: desk)
+      // By now every deadline has passed, so the rollback is held until the lost machine returns.
+      if refusal.awaitsConfirmation, round > 3 {
+        confirm(at: desk)
+      } else {
+        follow(refusal, at: desk)
+      }
       last = refusal
     }
     return last
@@ -102,6 +110,14 @@ struct Operator: Sendable {
       _ = runOverriding(.sync, at: desk)
     } else {
       pause(60)
+    }
+  }
+
+  private func confirm(at node: Int) {
+    guard runOverriding(.confirm, at: node) == nil else { return }
+    simulation.answers.withLock { answers in
+      let waiting = answers.filter { $0.kind == .waiting }
+      answers += waiting.map { .init(kind: .verified, line: $0.line, words: "confirmed by force") }
     }
   }
 
@@ -149,8 +165,8 @@ struct Operator: Sendable {
       return
     }
     for node in survivors where node.corosync.version < newest.version {
-      let hasOtherCipher = node.corosync.loaded?.cipher != newest.loaded?.cipher
-      guard node.corosync.key != newest.key || hasOtherCipher else { continue }
+      let hasOtherEncryption = node.corosync.loaded?.encryption != newest.loaded?.encryption
+      guard node.corosync.key != newest.key || hasOtherEncryption else { continue }
       fetchFile(to: node.number)
     }
   }
@@ -179,6 +195,7 @@ struct Operator: Sendable {
       let program = SimulatedProgram(world: world, number: number, node: node)
       var options = EditOptions(reachingFrom: program)
       options.forced = forced
+      world.state.withLock { $0.announce(forced: forced) }
       options.unifiesFiles = command == .sync
       do {
         try perform(command, by: program, options)
@@ -206,6 +223,7 @@ struct Operator: Sendable {
     let content: EditRequest.Content
     switch command {
     case .recover(let direction): return try recover(direction, editor)
+    case .confirm: return try confirm(with: editor)
     case .set: content = .operations([SetKey("totem.merge", to: "300")])
     case .sync: content = .candidate(live.document.bytes, base: live.document.bytes)
     case .removeLostNode:
@@ -217,13 +235,28 @@ struct Operator: Sendable {
     guard result == .verified || result == .unchanged else { throw Refusal(text: "\(result)") }
   }
 
+  private func confirm(with editor: SafeEditor) throws {
+    do {
+      guard try editor.decide(.confirmed) != nil else { throw Refusal(text: "no change waits") }
+    } catch SafeEditError.nodeRefused(_, let reason) {
+      let advice = editor.adviceOnForcedConfirmation() ?? ""
+      let offered = advice.matches(of: /--force (?<check>\S+)/).map { String($0.check) }
+      throw Refusal(text: "\(reason); \(advice)", forcible: Set(offered))
+    }
+  }
+
   private func recoverJob(
     _ direction: SeriesDirection, by program: SimulatedProgram, _ options: EditOptions
   ) throws {
     let request = EditRequest(.operations([]), command: "recover", user: 0)
-    let runner = try JobRunner(on: program, for: request, options, SilentObserver())
-    if let job = try runner.resume(direction), job.result == .uncertain {
-      throw Self.refusal(for: job.reasons, offersRecovery: true)
+    let person = Person(world: world)
+    let runner = try JobRunner(on: program, for: request, options, person)
+    guard let job = try runner.prepareResumption(direction) else { return }
+    try job.requireResumable()
+    person.read(job.shownPlan.warnings.map(\.message))
+    let outcome = try job.run()
+    if outcome.result == .uncertain {
+      throw Self.refusal(for: outcome.reasons, offersRecovery: true)
     }
   }
 
@@ -247,6 +280,7 @@ struct Operator: Sendable {
     }
     return switch error {
     case .unfinishedSeries, .unfinished: refusal(for: error.reasons, offersRecovery: true)
+    case .awaitsWord: Refusal(text: "\(error)", awaitsConfirmation: true)
     default: refusal(for: error.reasons, offersRecovery: false)
     }
   }

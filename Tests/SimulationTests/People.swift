@@ -181,14 +181,23 @@ struct Person: EditObserver {
   }
 
   private func readWarnings(of edit: PreparedEdit) {
-    guard edit.warningsOfChecks.contains(where: { $0.contains("lose quorum for an instant") })
-    else { return }
-    world.state.withLock { $0.losses.isQuorumDipAnnounced = true }
+    read(edit.warningsOfChecks)
+  }
+
+  func confirmJob(_ preview: ChangePreview) -> Bool {
+    read(preview.warnings)
+    return true
+  }
+
+  func read(_ warnings: [String]) {
+    world.state.withLock { state in for warning in warnings { state.announce(warning: warning) } }
   }
 
   func goOn(with step: SeriesStep) -> Bool { true }
   func report(_ event: EditEvent) {
     world.state.withLock { $0.tell("event: \(event)".prefix(200).description) }
+    guard case .step(let step) = event, !step.isPartOfJob else { return }
+    world.state.withLock { $0.announce(step: step.title, isUndone: step.isUndone) }
   }
 
   var interruption: String? { world.state.withLock { $0.isInterrupted ? "stopped" : nil } }

@@ -56,7 +56,7 @@ extension World.State {
     let reader = side.other.rawValue
     noteChange()
     observe(bytes, sentTo: pipes[pipe].nodes[reader])
-    observeCheck(in: bytes)
+    observeRequest(in: bytes)
     guard pipes[pipe].flows[side.rawValue].abortion == nil,
       pipes[pipe].isHeld || pipes[pipe].flows[reader].end == nil
     else { return false }

@@ -154,8 +154,12 @@ struct SimulatedFiles: FileSystem {
     try call("rename", destination, changes: true) { (disk) throws(FileSystemError) in
       try disk.rename(path, to: destination)
     }
-    guard destination == Node.file else { return }
-    program.world.state.withLock { $0.losses.lastWrite[program.node] = $0.now }
+    guard destination == Node.file || destination == SimulatedPmxcfs.file else { return }
+    program.world.state.withLock { state in
+      let node = state.nodes[program.node]
+      let bytes = destination == Node.file ? node.content : node.pmxcfs?.content
+      state.recordWrite(of: bytes ?? [], on: program.node)
+    }
   }
 
   func place(_ path: FilePath, at destination: FilePath) throws(FileSystemError) {

@@ -45,10 +45,7 @@ struct SimulatedProgram: Sendable {
 // MARK: Time
 
 extension SimulatedProgram: StoreClock {
-  func now() -> UTCTime {
-    let (time, error) = world.state.withLock { ($0.now, $0.nodes[node].clockError) }
-    return UTCTime(secondsSince1970: Int64(1_795_234_530 + error + time / 1_000_000))
-  }
+  func now() -> UTCTime { world.state.withLock { $0.time(on: node) } }
 
   /// For a dead program time flies, so that whatever it waits for is over.
   func uptime() -> Duration {
@@ -85,7 +82,12 @@ extension SimulatedProgram: MachineEnvironment {
 
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] {
     world.state.withLock { state in
-      paths.map { state.networks?.probe($0.remote, from: node) ?? .untested }
+      paths.map { path in
+        if state.site?.hasDeadNIC(between: [path.local, path.remote]) == true {
+          return .unresolved
+        }
+        return state.networks?.probe(path.remote, from: node) ?? .untested
+      }
     }
   }
 
@@ -386,7 +388,7 @@ extension SimulatedProgram: ClusterRuntime {
   func reload(within limit: Duration) throws(RuntimeError) -> ReloadVerdict {
     let start = world.now
     let deadline = uptime() + limit
-    let members = try corosync(.cfgReload, within: limit).members
+    _ = try corosync(.cfgReload, within: limit)
     while !world.state.withLock({ $0.isWhole(node) }) {
       guard uptime() < deadline else {
         throw .deadlinePassed(site: CallSite(.cfgReload), wasSent: false)
@@ -395,7 +397,7 @@ extension SimulatedProgram: ClusterRuntime {
       _ = try corosync(.cfgReload, within: limit)
     }
     let count = world.state.withLock { state in
-      defer { state.reload(from: node, .program(since: start, members: members)) }
+      defer { state.reload(from: node, .program(since: start)) }
       return state.nodes[node].corosync.reloads
     }
     while true {

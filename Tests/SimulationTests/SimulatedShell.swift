@@ -47,6 +47,10 @@ final class SimulatedShell: CommandEnvironment {
   func run() {
     // As in `main`, this holds for the rest of the process.
     EditAdvice.word { $0.forCommandLine }
+    let forced = zip(arguments, arguments.dropFirst()).filter { option, _ in option == "--force" }
+    program.world.state.withLock {
+      $0.announce(forced: Set(forced.map(\.1)), inRepair: arguments.contains("--fix"))
+    }
     let status = Invocation.$current.withValue(self) { CorosyncEditCommand.exitCodeOfRun() }
     let hasSurvived = isAlive
     state.withLock { state in
@@ -77,7 +81,10 @@ final class SimulatedShell: CommandEnvironment {
     guard isAlive else { return }
     state.withLock { $0.output += bytes }
     let text = String(decoding: bytes, as: UTF8.self)
-    program.world.state.withLock { $0.tell("TOLD: \(text.dropLast())") }
+    program.world.state.withLock { state in
+      state.tell("TOLD: \(text.dropLast())")
+      state.announce(printed: text)
+    }
     guard text.hasPrefix("step "), let step = Int(text.dropFirst(5).prefix(while: \.isNumber))
     else { return }
     whenAtStep(step)

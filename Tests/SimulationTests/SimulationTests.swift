@@ -43,6 +43,16 @@ import Testing
     }
   }
 
+  @Test(arguments: FailureScenario.Kind.allCases, SimulatedRuns.starts)
+  func noRollbackMakesAFailureWorse(_ kind: FailureScenario.Kind, from start: UInt64) {
+    simulate(kind.rawValue, from: start, count: SimulatedRuns.runs(200, few: 4)) {
+      FailureSimulation.run(
+        FailureScenario(kind, seed: $0), seed: $0, tellsStory: SimulatedRuns.chosen != nil,
+        results: $1
+      ).result
+    }
+  }
+
   /// The seed picks the scenario, so that consecutive seeds play each one once.
   @Test(arguments: SimulatedRuns.starts.indices)
   func everyCommandReachesTheWantedFileAfterAnyHandEdit(part: Int) {
@@ -181,6 +191,14 @@ import Testing
     }
   }
 
+  /// Another member is lost, so that quorum depends on the new machine or on the device.
+  @Test(arguments: [SimulatedJob.Kind.replaceNode, .setUpDevice])
+  func aJobStopsNoVoterThatTheSurvivorsNeedUnannounced(_ job: SimulatedJob.Kind) {
+    #expect(
+      JobSimulation.run(job, seed: 1, losesMachine: true, tellsStory: false, results: .none)
+        .failures == [])
+  }
+
   /// A member's corosync dies between the checks and the record, and is started again.
   @Test func aRestartStopsAMemberThatWasDownForAMoment() {
     let run = JobSimulation.run(.restart, seed: 4_907_541_952, tellsStory: true, results: .none)
@@ -221,7 +239,7 @@ import Testing
   @Test func aNodeThatJoinsDuringItsReloadSplitsNoOthers() {
     let run = SeriesSimulation.run(.encryption, seed: 8_350_252_840, onPmxcfs: true)
     #expect(run.failures == [])
-    #expect(run.excuses == [.failedMachine])
+    #expect(run.excuses.isSubset(of: [.failedMachine]))
   }
 
   /// The node on which the change is repeated has got the short timers with `sync`.
@@ -274,10 +292,9 @@ import Testing
         """)
     }
     guard SimulatedRuns.wanted != nil, SimulatedRuns.chosen == nil else { return }
-    var rows = Fault.allCases.map { "  \(faults[$0] ?? 0) times: \($0.rawValue)" }
-    for excuse in Excuse.allCases {
-      if let count = excuses[excuse] { rows.append("  \(count) excused: \(excuse.rawValue)") }
-    }
+    var rows =
+      faults.isEmpty ? [] : Fault.allCases.map { "  \(faults[$0] ?? 0) times: \($0.rawValue)" }
+    rows += Excuse.allCases.map { "  \(excuses[$0] ?? 0) excused: \($0.rawValue)" }
     let heading =
       "\(name): \(runs) runs from seed \(start), \(failed) failed"
       + (timeWithoutQuorum > 0 ? ", at most \(timeWithoutQuorum) s without quorum" : "")

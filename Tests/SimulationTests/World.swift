@@ -1,4 +1,5 @@
 import CFiber
+import CorosyncStore
 import MemoryFiles
 import Synchronization
 import TestSupport
@@ -35,6 +36,9 @@ final class World: Sendable {
 
     /// The programs that have not ended, in the order of their starts.
     var living: [Int] = []
+
+    /// The program that has the turn.
+    var running = 0
     var events: [(time: Time, event: Event)] = []
     var nodes: [Node] = []
     var pipes: [Pipe] = []
@@ -60,7 +64,7 @@ final class World: Sendable {
     /// The watchdog of Proxmox VE; nil on plain clusters.
     var watchdog: Watchdog?
 
-    /// The members and quorums that were lost; it stays empty with a ``site``, which has other judges.
+    /// The members and quorums that were lost.
     var losses = LossJudge()
 
     /// True if one of the faults is a machine that never returns.
@@ -269,8 +273,8 @@ extension World.State {
         events.removeFirst()
         observeLosses()
         happen(event)
-        observeLosses()
         observeQuorum()
+        observeLosses()
         noteChange()
       }
       var ready = 0
@@ -286,7 +290,10 @@ extension World.State {
         count += 1
         if count == 1 || random.number(1...count) == 1 { ready = program }
       }
-      if count > 0 { return ready }
+      if count > 0 {
+        running = ready
+        return ready
+      }
       if earliest == .max { return nil }
       runWatchdog(until: earliest)
       now = earliest
@@ -327,6 +334,11 @@ extension World.State {
     guard count > 0, !living.contains(where: { programs[$0].isStopped }) else { return 0 }
     let longest = min(oversleep, .milliseconds(250) << min(count, 10))
     return random.number(longest / 2...longest)
+  }
+
+  /// The time on the clock of a node.
+  func time(on node: Int) -> UTCTime {
+    UTCTime(secondsSince1970: Int64(1_795_234_530 + nodes[node].clockError + now / .seconds(1)))
   }
 
   /// Returns a time in the usual range, or rarely one up to the longest.

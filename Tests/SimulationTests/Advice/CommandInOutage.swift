@@ -133,6 +133,8 @@ struct CommandInOutage: Trouble {
     case .interrupted: state.isInterrupted = true
     case .killed: state.kill(program)
     }
+    if fate != .goesOn { state.losses.disturbances += 1 }
+    state.observeLosses()
     state.schedule(.gather, after: .seconds(5))
     state.noteChange()
   }

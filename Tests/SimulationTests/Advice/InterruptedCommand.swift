@@ -111,12 +111,7 @@ struct InterruptedCommand: Trouble {
     state.oversleep = .seconds(2)
     state.isPunctual = true
     state.networks = Networks()
-    state.site = Site(
-      machines: state.nodes.indices.map { node in
-        Site.Machine(
-          managementAddress: IPAddress("192.168.0.\(node + 1)"),
-          nics: Networks.all.map { Self.nic(Networks.address(of: node, in: $0)) })
-      })
+    state.site = Site(onAllNetworks: machineCount)
     for node in state.nodes[members] {
       node.files.put(Node.file, Array(file.utf8))
       node.files.put(Node.key, BrokenCluster.rightKey, permissions: 0o400)

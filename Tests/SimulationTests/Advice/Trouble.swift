@@ -39,6 +39,8 @@ extension Trouble {
       }
       guard let session else { break }
       try session.get()
+      let losses = world.state.withLock { $0.losses.failures }
+      guard losses.isEmpty else { throw follower.failure(.unannouncedLoss, losses) }
       transcripts.append(follower.transcript)
     }
     return transcripts

@@ -43,7 +43,10 @@ final class EditSimulation: EditedCluster, Sendable {
       do {
         let edited = try scenario.prepare(run)
         // Only the reloads of this program count.
-        world.state.withLock { $0.networks?.badReloads = [] }
+        world.state.withLock { state in
+          state.networks?.badReloads = []
+          state.restartLossJudge()
+        }
         if hasFaults {
           (result.faults, result.failures) = try run.playWithFaults(after: edited)
         } else {
@@ -70,13 +73,7 @@ final class EditSimulation: EditedCluster, Sendable {
       state.tell("\(scenario)")
       state.oversleep = .seconds(2)
       state.networks = Networks()
-      state.site = Site(
-        machines: state.nodes.indices.map { node in
-          let addresses = Networks.all.compactMap { IPAddress(Networks.address(of: node, in: $0)) }
-          return Site.Machine(
-            managementAddress: IPAddress("192.168.0.\(node + 1)"),
-            nics: addresses.map { Site.NIC(addresses: [$0]) })
-        })
+      state.site = Site(onAllNetworks: state.nodes.count)
       for node in state.nodes {
         node.files.put(Node.file, Array(texts.running.utf8))
         node.files.put(Node.key, BrokenCluster.rightKey, permissions: 0o400)

@@ -95,7 +95,6 @@ struct SimulatedJob: Sendable {
 
   /// Gives the machines their files and services, and starts corosync.
   func setUp(_ state: inout World.State) {
-    state.losses.announced = Set(0..<count).subtracting(kind == .restart ? 0..<0 : members)
     for node in state.nodes.indices {
       let files = state.nodes[node].files
       if membersBefore.contains(node) {

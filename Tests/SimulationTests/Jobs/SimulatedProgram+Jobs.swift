@@ -126,15 +126,14 @@ extension SimulatedProgram: JobMachineEnvironment {
   func perform(_ action: SystemService.Action, _ service: SystemService) throws {
     try call("systemctl", writes: action == .enable || action == .disable) { state in
       state.tell("\(action) \(service) on \(node + 1)")
+      if action == .stop || action == .restart { state.judgeStop(of: service, on: node) }
       guard state.site == nil else { return try state.perform(action, service, on: node) }
       switch (service, action) {
       case (.pveCluster, _): try state.performOnPveCluster(action, on: node)
       case (.corosync, .enable), (.corosync, .disable):
         state.nodes[node].isEnabled = action == .enable
         state.nodes[node].wasDisabled = action == .disable
-      case (.corosync, .stop):
-        state.judgeStop(of: node)
-        state.stopCorosync(node, "stopped")
+      case (.corosync, .stop): state.stopCorosync(node, "stopped")
       case (.corosync, _):
         state.startCorosync(node)
         guard state.nodes[node].corosync.isRunning else { throw NodeRefusal("it did not start") }

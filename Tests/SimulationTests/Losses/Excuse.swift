@@ -1,6 +1,7 @@
 /// A reason for which a change or its rollback may cost a member or quorum.
 ///
-/// A killed command, lost ssh, Ctrl-C and a deadline are none.
+/// A killed command, lost ssh, Ctrl-C and a deadline are none. Neither is an earlier failure that
+/// the cluster has survived.
 enum Excuse: String, CaseIterable {
   /// It excuses the node's own absence and a quorum that needed its vote, but no split of the others.
   case failedMachine = "a machine or daemon failed"
@@ -9,7 +10,15 @@ enum Excuse: String, CaseIterable {
   case lateNetworkFailure = "a network failed after the last check"
   case harmfulContent = "the new content itself disconnects nodes"
   case announced = "the plan announced the loss"
-  case slowWriter = "a member could not write in time"
+  case slowWriter = "a member had not written when the barrier's time was over"
   case foreignReload = "somebody else reloaded while the files differed"
   case reloadInFlight = "a node rolled back while the forward reload was in flight"
+
+  // The limits of holding a harmful rollback.
+  case lateFailure = "something failed in the last seconds before the rollback"
+  case failureBeforeLoad = "a node failed before it had loaded the new file"
+  case begunWithoutQuorum = "a node without quorum began the rollback"
+  case isolatedBoot = "a booting node reached nobody"
+  case splitBrain = "the absent nodes could be quorate"
+  case addedNode = "the rollback removed a node that the change had added"
 }

@@ -13,6 +13,9 @@ import Testing
   /// The `config_version` of the rollback file; the cluster starts with 7.
   private static let rollbackVersion: UInt64 = 9
 
+  private static let cipher = SetKey("totem.crypto_cipher", to: "aes128")
+  private static let hash = SetKey("totem.crypto_hash", to: "sha512")
+
   private let simulation: Simulation
   private var world: World { simulation.world }
   private var versions: [UInt64] { world.state.withLock { $0.nodes.map(\.corosync.version) } }
@@ -70,6 +73,39 @@ import Testing
     #expect(losses.excuses == [.slowWriter])
   }
 
+  /// The disk of one survivor needs longer than a node without quorum would wait.
+  @Test func aQuoratePartitionWaitsTheWholeTimeAfterALostMember() {
+    whileWaitingForConfirmation(of: Self.hash) { director in
+      world.state.withLock { $0.losePower(2) }
+      pass(seconds: 15, director)
+      world.state.withLock { state in
+        state.nodes[1].diskFault = .readOnlyFileSystem
+        state.schedule(.mend(.readOnlyDisk, node: 1), after: .seconds(6))
+        state.nodes[0].clockError = 3600
+      }
+      pass(seconds: 40, director)
+    }
+    #expect(versions.prefix(2) == [9, 9])
+    #expect(losses.failures == [])
+    #expect(losses.excuses == [.failedMachine])
+  }
+
+  /// With another hash the node hears nobody, and its own deadline is minutes away.
+  @Test func aBootingNodeLearnsOfARollbackBeforeItsDeadline() {
+    whileWaitingForConfirmation(of: Self.hash) { director in
+      world.state.withLock { $0.losePower(2) }
+      pass(seconds: 15, director)
+      world.state.withLock { $0.nodes[0].clockError = 3600 }
+      pass(seconds: 20, director)
+      #expect(versions == [9, 9, 8])
+      world.state.withLock { $0.mend(.powerLoss, node: 2) }
+      pass(seconds: 90, director)
+      #expect(versions == [9, 9, 9])
+      #expect(world.state.withLock { $0.nodes[2].corosync.members } == [0, 1, 2])
+    }
+    #expect(losses.failures == [])
+  }
+
   /// A node loses ssh just after it has written the new file, and before it can report that.
   @Test func anAgentWithoutSSHFollowsTheRollback() {
     run { director in
@@ -102,13 +138,16 @@ import Testing
   }
 
   /// The judge itself: a program that reloads over different files has no excuse.
-  @Test func aReloadBeforeTheOthersHaveWrittenIsNotExcused() {
-    whileWaitingForConfirmation { director in
+  @Test(arguments: [cipher, hash], [0, Time.milliseconds(30)])
+  func aReloadBeforeTheOthersHaveWrittenIsNotExcused(operation: SetKey, diskDelay: Time) {
+    whileWaitingForConfirmation(of: operation) { director in
       world.state.withLock { state in
+        for node in state.nodes.indices { state.nodes[node].diskDelay = diskDelay }
         let old = state.nodes[0].contentsRun[0].bytes
         let text = String(decoding: old, as: UTF8.self).replacing("version: 7", with: "version: 9")
         state.nodes[0].files.put(Node.file, Array(text.utf8))
-        state.reload(from: 0, .program(since: state.now, members: [0, 1, 2]))
+        state.recordWrite(of: Array(text.utf8), on: 0)
+        state.reload(from: 0, .program(since: state.now))
       }
       pass(seconds: 20, director)
     }
@@ -132,9 +171,11 @@ import Testing
     }
   }
 
-  private func whileWaitingForConfirmation(_ body: (_ director: Int) -> Void) {
+  private func whileWaitingForConfirmation(
+    of operation: SetKey = Self.cipher, _ body: (_ director: Int) -> Void
+  ) {
     run { director in
-      change(confirmWithin: 300)
+      change(operation, confirmWithin: 300)
       pass(seconds: 20, director)
       #expect(versions == [8, 8, 8])
       body(director)
@@ -142,12 +183,11 @@ import Testing
   }
 
   private func change(
-    confirmWithin seconds: Int? = nil,
+    _ operation: SetKey = Self.cipher, confirmWithin seconds: Int? = nil,
     then end: @escaping @Sendable (EditOutcome) -> Void = { _ in }
   ) {
     world.start("set", on: 0) { [simulation] number in
-      let cipher = SetKey("totem.crypto_cipher", to: "aes128")
-      let request = EditRequest(.operations([cipher]), command: "set", user: 0)
+      let request = EditRequest(.operations([operation]), command: "set", user: 0)
       let editor = try? simulation.editor(of: number, on: 0, "set", confirmWithin: seconds)
       if let outcome = try? editor?.apply(request).single { end(outcome) }
     }

@@ -120,6 +120,7 @@ final class RenumberingSimulation: RenumberedCluster, Sendable {
     pause(seconds: 20)
     world.state.withLock { state in
       if state.quoratePartitions.count == 1 { state.beginWatch() }
+      state.restartLossJudge()
     }
   }
 

@@ -105,6 +105,9 @@ final class RepairSimulation: Sendable {
     }
     var result = run.result.withLock { $0 }
     let state = run.state
+    result.failures += state.losses.failures.map {
+      Failure(kind: "a loss without an excuse", details: $0)
+    }
     if state.isEndless { result.failures = [Failure(kind: "a program loops without a pause")] }
     result.mark = state.mark
     result.story = state.story?.lines.withLock { $0 } ?? []
@@ -260,6 +263,7 @@ final class RepairSimulation: Sendable {
     var options = EditOptions(reachingFrom: program)
     options.forced = command.forced
     options.isDryRun = command.isDryRun
+    world.state.withLock { $0.announce(forced: command.forced, inRepair: true) }
     let request = EditRequest(.operations([]), command: "corosync-edit doctor --fix", user: 0)
     let start = world.state.withLock { $0.steps }
     do {

@@ -97,10 +97,7 @@ extension World.State {
   }
 
   private func quorumReport(of node: Int) -> MachineDiagnostics.Quorum? {
-    let device: ClusterState.DeviceVote =
-      if hasVotingDevice(node) { .cast } else if nodes[node].device.isRunning { .withheld } else {
-        .missing
-      }
+    let device = deviceVote(for: node)
     return clusterState(seenBy: node).quorum.map { quorum in
       MachineDiagnostics.Quorum(
         isQuorate: quorum.isQuorate, votes: quorum.totalVotes, expected: quorum.expectedVotes,

@@ -136,6 +136,13 @@ struct Site {
     return machines[machine].nics.contains { $0.passesPackets && $0.addresses.contains(address) }
   }
 
+  /// True if one of the addresses is on a NIC that passes no packets.
+  func hasDeadNIC(between addresses: [String]) -> Bool {
+    machines.flatMap(\.nics).contains { nic in
+      !nic.passesPackets && nic.addresses.contains { addresses.contains($0.description) }
+    }
+  }
+
   /// Returns the machine that answers at a name or an address; nil if none does.
   func machine(at host: String, from source: Int) -> Int? {
     guard let address = IPAddress(machines[source].resolvableHosts[host] ?? host) else {
@@ -149,6 +156,19 @@ struct Site {
             && other.addresses.contains(address)
         }
     }
+  }
+}
+
+extension Site {
+  /// Creates machines that each have a working NIC in all ``Networks``.
+  init(onAllNetworks count: Int) {
+    let machines = (0..<count).map { node in
+      let addresses = Networks.all.compactMap { IPAddress(Networks.address(of: node, in: $0)) }
+      return Machine(
+        managementAddress: IPAddress("192.168.0.\(node + 1)"),
+        nics: addresses.map { NIC(addresses: [$0]) })
+    }
+    self.init(machines: machines)
   }
 }
 
@@ -184,10 +204,8 @@ extension World.State {
   }
 
   /// Makes all members read their files at the same moment, as the ordered message does.
-  mutating func reloadAtOnce(from node: Int) {
-    let delay = random.number(500...20_000)
-    for member in nodes[node].corosync.members.sorted() where areConnected(node, member) {
-      schedule(.load(member, from: node), after: delay)
-    }
+  mutating func reloadAtOnce(from node: Int, as reload: Int) {
+    let members = nodes[node].corosync.members.sorted().filter { areConnected(node, $0) }
+    schedule(.load(members, from: node, reload: reload), after: random.number(500...20_000))
   }
 }

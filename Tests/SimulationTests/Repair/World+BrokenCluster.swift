@@ -24,7 +24,10 @@ extension World {
     wait(director, for: .time(now + .seconds(10)))
     state.withLock { $0.restart(cluster, files) }
     wait(director, for: .time(now + .seconds(20)))
-    state.withLock { $0.damageFiles(cluster, files) }
+    state.withLock { state in
+      state.damageFiles(cluster, files)
+      state.restartLossJudge()
+    }
   }
 
   /// Runs the real command of a past; without `config_version`, the next reload makes the change.

@@ -130,8 +130,7 @@ extension Loaded {
 
   /// The map without the version, and without the key that a second user sets.
   fileprivate var settings: [CmapKey: CmapValue] {
-    var settings = map
-    settings["totem.config_version"] = nil
+    var settings = unversionedMap
     settings["totem.join"] = nil
     return settings
   }

@@ -311,7 +311,8 @@ public struct AdviceFollower {
     guard faults.isEmpty || namesCause else { throw failure(.unexplained, faults) }
   }
 
-  private func failure(_ flaw: Flaw, _ facts: [String] = []) -> Failure {
+  /// Returns a failure of the current session, with the facts that show it.
+  public func failure(_ flaw: Flaw, _ facts: [String] = []) -> Failure {
     Failure(flaw: flaw, transcript: transcript + facts.map { "in fact: \($0)" })
   }
 }

@@ -1,0 +1,94 @@
+import TestSupport
+import Testing
+
+/// Rollbacks that would take a member or quorum from a cluster that has survived a failure.
+@Suite(.slowInDebugBuild) struct HeldRollbackTests {
+  /// Returns the course of a run that has violated no condition, and needed only these excuses.
+  private func run(
+    _ scenario: FailureScenario, excusing excuses: Set<Excuse> = [],
+    sourceLocation: SourceLocation = #_sourceLocation
+  ) -> FailureSimulation.Course {
+    let (result, course) = FailureSimulation.run(
+      scenario, seed: 1, tellsStory: SimulatedRuns.chosen != nil)
+    for line in result.story { print(line) }
+    #expect(result.failures == [], sourceLocation: sourceLocation)
+    #expect(result.excuses.subtracting(excuses) == [], sourceLocation: sourceLocation)
+    return course
+  }
+
+  /// True if the first node is quorate, and runs the whole change.
+  private func keeps(_ scenario: FailureScenario, in state: World.State?) -> Bool {
+    guard let state, let file = state.nodes[0].corosync.loaded else { return false }
+    return state.hasQuorum(0) && scenario.isMade(in: file)
+  }
+
+  // MARK: The old link fails
+
+  @Test func aLinkStaysIfTheOldOneFailsDuringItsVerification() {
+    let scenario = FailureScenario(
+      work: .addLink, machines: 3, failure: .network(0), moment: .afterLoad(count: 1, delay: 0),
+      isOnPmxcfs: true)
+    let course = run(scenario, excusing: [.noLink])
+    #expect(course.told == .verified)
+    #expect(keeps(scenario, in: course.duringFailure))
+  }
+
+  @Test(arguments: [FailureScenario.Reaction.nothing, .rollsBack])
+  func theLastWorkingLinkStaysUntilTheOldOneIsBack(reaction: FailureScenario.Reaction) {
+    let scenario = FailureScenario(
+      work: .addLink, machines: 2, failure: .network(0), reaction: reaction)
+    let course = run(scenario)
+    #expect(course.rollbackStatus != 0)
+    #expect(keeps(scenario, in: course.duringFailure))
+    #expect(!keeps(scenario, in: course.afterRepair))
+  }
+
+  @Test(arguments: [false, true])
+  func noStepOfAMoveIsUndoneWhileOneWouldCutOffAMember(hasSecondLink: Bool) {
+    let scenario = FailureScenario(
+      work: .moveLink, machines: 3, failure: hasSecondLink ? .nic(network: 1) : .network(0),
+      hasSecondLink: hasSecondLink)
+    #expect(keeps(scenario, in: run(scenario).duringFailure))
+  }
+
+  // MARK: A node fails
+
+  @Test(arguments: [FailureScenario.Work.addDevice, .addVote])
+  func aLostMemberDoesNotEndTheQuorumOfProxmox(work: FailureScenario.Work) {
+    let scenario = FailureScenario(work: work, machines: 2, failure: .power, isOnPmxcfs: true)
+    #expect(keeps(scenario, in: run(scenario, excusing: [.failedMachine]).duringFailure))
+  }
+
+  @Test func theSurvivorOfTwoNodesKeepsItsQuorumAndCanConfirm() {
+    var scenario = FailureScenario(work: .setTwoNode, machines: 2, failure: .power)
+    #expect(keeps(scenario, in: run(scenario, excusing: [.failedMachine]).duringFailure))
+
+    scenario.reaction = .forcesConfirmation
+    let course = run(scenario, excusing: [.failedMachine, .announced])
+    #expect(course.confirmStatus == 0)
+  }
+
+  @Test func aJobThatCannotUndoItsFileLeavesTheDeviceRunning() {
+    let scenario = FailureScenario(
+      work: .setUpDevice, machines: 2, failure: .power,
+      moment: .afterLoad(count: 1, delay: .milliseconds(700)), hasTwoNode: true)
+    let course = run(scenario, excusing: [.failedMachine])
+    #expect(course.told != .verified)
+    #expect(course.duringFailure?.hasQuorum(0) == true)
+  }
+
+  // MARK: The rollback goes on
+
+  @Test func theRollbackOfARemovedDeviceStartsItAgain() {
+    // The unused network fails, so nothing happens to the cluster.
+    let scenario = FailureScenario(
+      work: .removeDevice, machines: 2, failure: .network(Networks.new))
+    let devices = run(scenario).duringFailure?.nodes.map(\.device.isRunning)
+    #expect(devices == [true, true])
+  }
+
+  @Test func aFailureOfTheNewLinkHoldsNothing() {
+    let scenario = FailureScenario(work: .addLink, machines: 3, failure: .network(Networks.new))
+    #expect(!keeps(scenario, in: run(scenario).duringFailure))
+  }
+}
