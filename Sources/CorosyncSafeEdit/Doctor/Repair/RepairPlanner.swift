@@ -262,7 +262,7 @@ struct RepairPlanner {
       guard let holder = machineThatReplaces(content) else { return nil }
 
       let isEditOfBase = file.version >= base.version && !file.runsLike(base)
-      guard isEditOfBase else { return nil }
+      guard isEditOfBase, !contents.isConfirmed(base, over: file) else { return nil }
       // If somebody has edited only the local copies, the shared file is outdated, and no edit.
       let isSharedFile = plan.sharedFile?.bytes == content.bytes
       if isSharedFile, plan.keepsEditOfCopies { return nil }

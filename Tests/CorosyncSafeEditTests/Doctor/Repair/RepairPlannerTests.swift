@@ -229,6 +229,7 @@ struct RepairPlannerTests {
     let returned = Machine(file: rollback, running: rollback)
     let plan = plan(Machine(file: kept, running: kept, changes: [confirmation]), returned, returned)
     #expect(plan.target?.source == "uno")
+    #expect(plan.edits.isEmpty, "applying the rollback file would undo the change")
   }
 
   @Test func anEmptiedFileIsNotTakenForTheExample() {
