@@ -45,10 +45,9 @@ struct RollbackJudge: ReadsLocalNode {
 
   private func lossOfQuorum(in state: ClusterState) -> Objection? {
     guard state.quorum != nil else { return nil }
-    let verdicts = contents.lazy.compactMap { content -> QuorumVerdict? in
-      let isListed = content.node(state.localNode) != nil
-      guard isListed, QuorumSettings(content) != QuorumSettings(live) else { return nil }
-      return QuorumCluster(loading: content, over: live, seen: state).verdicts.first
+    // Even with the same votes, a reload ends a quorum that was forced.
+    let verdicts = contents.filter { $0.node(state.localNode) != nil }.compactMap { content in
+      QuorumCluster(loading: content, over: live, seen: state).verdicts.first
     }
     guard let verdict = verdicts.first(where: { !$0.isQuorate }) else { return nil }
     let needed = verdict.waitsForAll ? verdict.expectedVotes : verdict.quorum
