@@ -105,10 +105,13 @@ import Testing
   @Test(arguments: [false, true])
   func `forcing past an offline node can hang pmxcfs`(isOfProxmox: Bool) throws {
     let cluster = Self.cluster(online: [1, 2])
+    let versions = try [7, 8].map { version in
+      Configuration(try SetConfigVersion(version).apply(to: cluster.configuration.document))
+    }
     let findings = Preflight.findings(
-      live: cluster.configuration, candidate: cluster.configuration,
-      in: try #require(cluster.state), needsQuorum: isOfProxmox)
-    #expect(findings.first { $0.check == .members }?.risk.contains("3.1.10-pve3") == isOfProxmox)
+      live: versions[0], candidate: versions[1], in: try #require(cluster.state),
+      needsQuorum: isOfProxmox)
+    #expect(findings.first { $0.check == .members }?.risk.contains("hang pmxcfs") == isOfProxmox)
   }
 
   @Test func `wait_for_all is named if it withholds quorum`() throws {

@@ -79,9 +79,10 @@ final class RepairSimulation: Sendable {
   var state: World.State { world.state.withLock { $0 } }
 
   /// Makes a run; the same cluster always leads to the same one.
-  static func run(_ cluster: BrokenCluster, tellsStory: Bool = false, results: KnownResults)
-    -> Result
-  {
+  static func run(
+    _ cluster: BrokenCluster, tellsStory: Bool = false, allowsFaults: Bool = true,
+    results: KnownResults
+  ) -> Result {
     func play(isReversed: Bool, _ body: (RepairSimulation) -> Void) -> RepairSimulation {
       let world = World(
         seed: cluster.seed, nodes: cluster.machines.count, content: [], tellsStory: tellsStory,
@@ -94,7 +95,7 @@ final class RepairSimulation: Sendable {
       }
       return run
     }
-    let run = play(isReversed: false) { $0.repairAndJudge() }
+    let run = play(isReversed: false) { $0.repairAndJudge(allowsFaults: allowsFaults) }
     if let decision = run.result.withLock({ $0.decision }) {
       _ = play(isReversed: true) { twin in
         twin.world.state.withLock { $0.oversleep = .seconds(2) }
@@ -119,7 +120,7 @@ final class RepairSimulation: Sendable {
     simulation = Simulation(world: world)
   }
 
-  private func repairAndJudge() {
+  private func repairAndJudge(allowsFaults: Bool) {
     guard let desk = chooseDesk() else { return }
     let before = RepairInventory(state)
     let prospects = RepairProspects(state, from: desk)
@@ -130,7 +131,7 @@ final class RepairSimulation: Sendable {
       return state.random.chance(30) ? state.random.pick([1, 1, 1, 2, 3]) : 0
     }
     comparePlans(from: desk)
-    pendingFaults.withLock { $0 = faults }
+    pendingFaults.withLock { $0 = allowsFaults ? faults : 0 }
     var last = converse(on: desk)
     var promised = prospects.promised
     if hasFaults {

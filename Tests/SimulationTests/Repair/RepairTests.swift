@@ -99,8 +99,8 @@ import Testing
   }
 
   @Test func aNewKeyIsLoadedAlthoughThePeerCannotBeAsked() {
-    #expect(
-      RepairSimulation.run(BrokenCluster(seed: 7_700_003_929), results: KnownResults()).isWhole)
+    let cluster = BrokenCluster(seed: 7_700_003_929)
+    #expect(RepairSimulation.run(cluster, allowsFaults: false, results: KnownResults()).isWhole)
   }
 
   @Test func aRunningFileWithoutAVersionBeatsAnUnloadedEdit() {

@@ -53,6 +53,11 @@ public struct Objection: Error, Hashable, CustomStringConvertible {
     return objection
   }
 
+  /// This objection for a situation in which no `--force` should be offered.
+  var withoutOverride: Objection {
+    isForcible ? Objection(node: node, id: id, message: message, advice: advice) : self
+  }
+
   /// Returns this objection with a text before its message.
   func prefixed(_ text: String) -> Objection {
     var objection = self

@@ -317,7 +317,8 @@ package struct PreparedJob: PreparedWork {
     do {
       try JobUndoCheck(context: context, steps: steps).run()
     } catch {
-      return error.reasons
+      // An override would go to the command that has failed, and not to its rollback.
+      return error.reasons.map(\.withoutOverride)
     }
     var problems: [Objection] = []
     // The result of an undo that also belongs to the step that is undone next.

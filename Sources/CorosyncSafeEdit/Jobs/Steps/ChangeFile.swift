@@ -90,7 +90,7 @@ struct ChangeFile: JobStep {
     do {
       _ = try editor.decide(.back)
     } catch {
-      if case .objected = error { throw StepFailure(refused: error) }
+      if case .objected(let harm) = error { throw StepFailure(harm.map(\.withoutOverride)) }
     }
   }
 
