@@ -58,7 +58,7 @@ struct OfflineNodesOfChange {
     -> String
   {
     let recover: ShellCommand = "corosync-edit recover --force members"
-    let diagnosis = "; to find the cause: \(here: "corosync-edit doctor")"
+    let diagnosis = ", or to regain quorum: \(here: "corosync-edit doctor")"
     guard awaitsQuorum(state), let state else {
       let isNextStepRefused = isStepOfSeries && state?.quorum?.isQuorate == false
       return isNextStepRefused ? diagnosis : ", or continue anyway: \(here: recover)"
