@@ -27,6 +27,8 @@ extension NextStepChooser {
       return .replaceable([], by: cause.steps.map { $0.seen(from: desk) }, solving: unfinished)
     }
     guard case .recover(let place) = cause.cure, let work = cause.work else { return usual }
+    // A job can go neither way before the node is back for which its rollback is held.
+    if work.holdReasons != nil, deadNodes.isEmpty { return .heldBack() }
     guard let forecast, isForecastValid(for: place) else {
       return hasUnfinishedSteps && hasOutage ? .heldBack() : usual
     }
