@@ -22,7 +22,10 @@ extension NodeAgent {
     let editor = editor()
     let open = try staged?.held.entry ?? editor.openEntries().first(where: \.isOfAllNodes)
     if let open {
-      return try editor.rollbackJudge(of: open).harm(in: cluster.state(within: .seconds(2)))
+      let state = try cluster.state(within: .seconds(2))
+      let hasBegun = open.stage == .prepared
+      if hasBegun || !open.wasLoaded(by: state) { return RollbackHarm() }
+      return try editor.rollbackJudge(of: open).harm(in: state)
     }
     guard let series = try editor.openSeries().first else { return RollbackHarm() }
     return try editor.harm(ofUndoing: series)

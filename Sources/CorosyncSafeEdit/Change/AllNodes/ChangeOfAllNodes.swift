@@ -238,7 +238,7 @@ extension ChangeOfAllNodes {
     let result = verify(content)
     guard content == .new, areOnlyOldLinksDown(result.reasons) else { return result }
     // A new key or timer can be what has killed an old link, so the change fails if it can be undone.
-    reasonsToKeep = holdReasons()
+    reasonsToKeep = hold()?.reasons ?? []
     // The nodes have skipped the checks that come after those of the links.
     return reasonsToKeep.isEmpty ? result : verify(content)
   }
@@ -471,30 +471,37 @@ extension ChangeOfAllNodes {
 // MARK: Holding the rollback
 
 extension ChangeOfAllNodes {
-  /// Returns the harm that a rollback would do to the members; empty if it has to go on.
-  private func holdReasons() -> [String] {
-    // A node without quorum asks nobody, because its watchdog may be running out.
-    guard mayBeLoaded, let state = try? cluster?.state(within: .seconds(2)),
-      state.quorum?.isQuorate ?? true,
-      let entry = try? store.journal.entry(id), entry.stage != .prepared, entry.wasLoaded(by: state)
-    else { return [] }
-    let members = group.filter { state.joinedIDs.contains($0.node) }
-    return members.rollbackHarm(timedBy: clock).holdReasons
+  /// The time for the answers of other nodes while this one has no quorum, and may be reset soon.
+  private static let patienceWithoutQuorum = Duration.seconds(1)
+
+  /// Returns the harm that a rollback would do, and the nodes that have answered; nil to roll back.
+  private func hold() -> (reasons: [String], nodes: [NodeConnection])? {
+    guard mayBeLoaded else { return nil }
+    let state = try? cluster?.state(within: .seconds(2))
+    let harms: [(node: NodeConnection, harm: RollbackHarm)]
+    if let state, state.quorum?.isQuorate ?? true {
+      harms = group.filter { state.joinedIDs.contains($0.node) }
+        .rollbackHarms(within: RollbackHarm.timeToJudge, of: clock)
+    } else {
+      // This node may be the one that has failed, while ssh still reaches a quorate partition.
+      harms = group.rollbackHarms(within: Self.patienceWithoutQuorum, of: clock)
+    }
+    let reasons = RollbackHarm(merging: harms.map(\.harm)).holdReasons
+    return reasons.isEmpty ? nil : (reasons, harms.map(\.node))
   }
 
   /// Leaves a failed change to the guards if its rollback would do harm; otherwise returns nil.
   private mutating func holdRollback(for reasons: [String]) -> EditOutcome? {
-    let harm = holdReasons()
-    guard !harm.isEmpty, let state = try? cluster?.state(within: .seconds(2)) else { return nil }
+    guard let (harm, nodes) = hold() else { return nil }
     // The guards write the shared file if this fails.
     _ = sharedFile.failure(ofWriting: .new)
-    let members = group.filter { state.joinedIDs.contains($0.node) }
     let request = NodeTask.awaitWord(seconds: RollbackHold.lead, holdReasons: harm)
     // A node refuses if the rollback has begun. One that is not reached is left to its guard.
-    let answers = members.ask(request, within: Self.stepLimit)
+    let answers = nodes.ask(request, within: Self.stepLimit)
     guard answers.allSatisfy({ $0.answer.isDone || $0.node.isBroken }) else { return nil }
     var outcome = outcome(.unconfirmed(seconds: RollbackHold.lead), version)
-    outcome.lostNodes = group.filter { !state.joinedIDs.contains($0.node) }.map(\.label)
+    let holding = Set(nodes.map(\.node))
+    outcome.lostNodes = group.filter { !holding.contains($0.node) }.map(\.label)
     return outcome.withRollbackHeld(for: harm, after: reasons)
   }
 }

@@ -7,19 +7,34 @@ extension [NodeConnection] {
   /// Each node sees only its own links. One that does not answer in time reports no harm, and its
   /// connection stays open for the rollback.
   func rollbackHarm(timedBy clock: any StoreClock) -> RollbackHarm {
-    // A node needs up to three seconds to find out that a network is dead.
-    let patience = Duration.seconds(6)
+    RollbackHarm(merging: rollbackHarms(within: RollbackHarm.timeToJudge, of: clock).map(\.harm))
+  }
+
+  /// Returns the same for each node that answers in time.
+  func rollbackHarms(within patience: Duration, of clock: any StoreClock)
+    -> [(node: NodeConnection, harm: RollbackHarm)]
+  {
     let start = clock.uptime()
-    let answers = ask(.look(isDryRun: true, onlyRollbackHarm: true), within: patience * 2) { _ in
+    let request = NodeTask.look(isDryRun: true, onlyRollbackHarm: true)
+    let answers = ask(request, within: patience + RollbackHarm.timeToJudge) { _ in
       clock.uptime() - start > patience
     }
-    var harm = RollbackHarm()
-    for case (_, .rollbackHarm(let reported)) in answers { harm.merge(reported) }
-    return harm
+    return answers.compactMap { node, answer in
+      guard case .rollbackHarm(let harm) = answer else { return nil }
+      return (node, harm)
+    }
   }
 }
 
 extension RollbackHarm {
+  /// The time for a node's answer; it needs up to three seconds to find out that a network is dead.
+  static let timeToJudge = Duration.seconds(6)
+
+  init(merging harms: [RollbackHarm]) {
+    self.init()
+    for harm in harms { merge(harm) }
+  }
+
   /// Throws unless the user has overridden all of the harm.
   func refuse(unlessForced forced: Set<CheckName>) throws(SafeEditError) {
     let objections = (losses + removedMembers).filter { !forced.overrides($0) }

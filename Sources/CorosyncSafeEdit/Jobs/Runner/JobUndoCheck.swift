@@ -16,9 +16,11 @@ struct JobUndoCheck {
 
   /// Throws if the job has to stay open; without a running corosync, the steps say what is wrong.
   func run() throws(StepFailure) {
-    guard let voter = steps.lazy.compactMap(\.voterStoppedByUndo).first, !context.members.isEmpty,
-      let live = try? context.cluster().live
+    guard let voter = steps.lazy.compactMap(\.voterStoppedByUndo).first, !context.members.isEmpty
     else { return }
+    let own = try? context.cluster()
+    if own?.state.quorum?.isQuorate != true { try refuseLossInOtherPartition(of: voter) }
+    guard let live = own?.live else { return }
     let change = steps.lazy.compactMap { $0 as? ChangeFile }.first
     if let change, context.mayHaveChangedFile, change.isApplied(to: live) {
       try requireUndo(of: change, live)
@@ -77,14 +79,34 @@ struct JobUndoCheck {
     let votes = UInt64(settings.votes(of: state.joinedIDs.subtracting(newcomers)))
     let keepsDeviceVote = voter == .newcomers && quorum.device == .cast
     let deviceVotes = keepsDeviceVote ? UInt64(settings.votesOfDevice ?? 0) : 0
-    if votes + deviceVotes >= quorum.quorum { return }
+    if votes + deviceVotes < quorum.quorum { throw failure(needing: voter, without: offline) }
+  }
+
+  /// Makes the same check for the machines that have quorum while this node has failed, or is cut off.
+  private func refuseLossInOtherPartition(of voter: Voter) throws(StepFailure) {
+    let newcomers = Set(context.outsiders.map { NodeID(rawValue: $0.id) })
+    for case .success(let machine) in context.look(at: context.members) {
+      guard let cluster = machine.cluster, cluster.isQuorate == true,
+        let file = machine.configuration
+      else { continue }
+      let members = Set(cluster.members.map { NodeID(rawValue: $0) })
+      let offline = file.nodes(notIn: members.union(newcomers))
+      let settings = QuorumSettings(file)
+      let needsVoter =
+        settings.canBeQuorate(members, withDevice: true)
+        && !settings.canBeQuorate(members.subtracting(newcomers), withDevice: voter != .device)
+      if needsVoter, !offline.isEmpty { throw failure(needing: voter, without: offline) }
+    }
+  }
+
+  private func failure(needing voter: Voter, without offline: [Node]) -> StepFailure {
     let names = list(offline.map { escaped($0.label) })
     let needed =
       switch voter {
       case .device: SystemService.device.name
       case .newcomers: list(context.outsiders.map { escaped($0.name) })
       }
-    throw StepFailure(
+    return StepFailure(
       "a rollback would do harm now: without \(names), the members need the vote of \(needed) for "
         + "quorum",
       advice: "bring \(names) back first")
