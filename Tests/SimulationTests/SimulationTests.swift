@@ -235,6 +235,15 @@ import Testing
     #expect(SeriesSimulation.run(.encryption, seed: 1_000_000_234, onPmxcfs: true).failures == [])
   }
 
+  /// corosync dies or is cut off on the node that runs the job, while the others have quorum.
+  @Test(arguments: [
+    (SimulatedJob.Kind.addNode, 5_273_190_581 as UInt64), (.replaceNode, 5_273_190_442),
+    (.replaceNode, 5_273_190_492), (.removeNode, 5_273_190_623),
+  ])
+  func aJobOnAFailedNodeTakesNoQuorumFromTheOthers(job: SimulatedJob.Kind, seed: UInt64) {
+    #expect(JobSimulation.run(job, seed: seed, tellsStory: false, results: .init()).failures == [])
+  }
+
   /// A node reboots and rolls back alone, but joins before its corosync has sent that reload.
   @Test func aNodeThatJoinsDuringItsReloadSplitsNoOthers() {
     let run = SeriesSimulation.run(.encryption, seed: 8_350_252_840, onPmxcfs: true)

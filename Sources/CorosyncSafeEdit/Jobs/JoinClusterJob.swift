@@ -301,7 +301,7 @@ private struct StartCorosync: JobStep {
     try context.awaitMembership(of: context.outsiders)
   }
 
-  var voterStoppedByUndo: JobUndoCheck.Voter? { .newcomers }
+  var voterStoppedByUndo: JobUndoCheck.Voter? { .outsiders }
   var sharesUndoWithPreviousStep: Bool { true }
 
   /// A machine stops corosync before it restores its files.

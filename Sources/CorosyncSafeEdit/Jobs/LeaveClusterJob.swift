@@ -65,6 +65,17 @@ struct LeaveClusterJob: Job {
 
   var finalSteps: [any JobStep] { hasPacemaker ? [RemoveNodesFromPacemaker()] : [] }
 
+  /// A member may have left since the plan, so that the others need the node that is to be stopped.
+  func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {
+    guard !context.isForced(Preflight.Check.quorum), !context.isForced(RuleID.quorumLost),
+      let offline = context.offlineNodes(replacedBy: .outsiders)
+    else { return }
+    let names = list(offline.map { escaped($0.label) })
+    throw StepFailure(
+      "without \(names), the members need the vote of \(nodes) for quorum",
+      advice: "bring \(names) back first")
+  }
+
   func finish(_ context: JobContext) -> [Objection] {
     guard putsFilesAside else { return [] }
     return context.outsiders.compactMap { context[$0] }.answers(to: .leave).failures().map {

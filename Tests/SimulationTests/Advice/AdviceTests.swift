@@ -85,6 +85,12 @@ import Testing
     try follow(trouble, KnownResults(), job: "'\(CommandInOutage.name)'", isSearch: true)
   }
 
+  /// A removal is resumed on a node that is cut off, while the other member needs the leaving node.
+  @Test(.verySlow) func aResumedRemovalStopsNoNodeThatOthersNeed() throws {
+    let trouble = CommandInOutage(seed: 6_481_027_733)
+    try follow(trouble, KnownResults(), job: "'\(CommandInOutage.name)'", isSearch: true)
+  }
+
   /// A rolling restart is resumed without the node that it has just stopped.
   @Test(.verySlow) func aRestartWithoutAMemberWarnsOfTheLossOfQuorum() throws {
     let trouble = CommandInOutage(seed: 96_340_119)

@@ -6,8 +6,8 @@ import FoundationEssentials
 ///
 /// Otherwise the members would go on expecting a vote that they no longer get.
 struct JobUndoCheck {
-  /// What has begun to vote because of a job.
-  enum Voter { case device, newcomers }
+  /// A voter that a job stops: the quorum device, or the machines that join or leave.
+  enum Voter { case device, outsiders }
 
   let context: JobContext
 
@@ -19,7 +19,10 @@ struct JobUndoCheck {
     guard let voter = steps.lazy.compactMap(\.voterStoppedByUndo).first, !context.members.isEmpty
     else { return }
     let own = try? context.cluster()
-    if own?.state.quorum?.isQuorate != true { try refuseLossInOtherPartition(of: voter) }
+    // This node may be the one that has failed, while other members have quorum.
+    if own?.state.quorum?.isQuorate != true, let offline = context.offlineNodes(replacedBy: voter) {
+      throw failure(needing: voter, without: offline)
+    }
     guard let live = own?.live else { return }
     let change = steps.lazy.compactMap { $0 as? ChangeFile }.first
     if let change, context.mayHaveChangedFile, change.isApplied(to: live) {
@@ -77,26 +80,9 @@ struct JobUndoCheck {
     guard !offline.isEmpty, let quorum = state.quorum, quorum.isQuorate else { return }
     let settings = QuorumSettings(live)
     let votes = UInt64(settings.votes(of: state.joinedIDs.subtracting(newcomers)))
-    let keepsDeviceVote = voter == .newcomers && quorum.device == .cast
+    let keepsDeviceVote = voter == .outsiders && quorum.device == .cast
     let deviceVotes = keepsDeviceVote ? UInt64(settings.votesOfDevice ?? 0) : 0
     if votes + deviceVotes < quorum.quorum { throw failure(needing: voter, without: offline) }
-  }
-
-  /// Makes the same check for the machines that have quorum while this node has failed, or is cut off.
-  private func refuseLossInOtherPartition(of voter: Voter) throws(StepFailure) {
-    let newcomers = Set(context.outsiders.map { NodeID(rawValue: $0.id) })
-    for case .success(let machine) in context.look(at: context.members) {
-      guard let cluster = machine.cluster, cluster.isQuorate == true,
-        let file = machine.configuration
-      else { continue }
-      let members = Set(cluster.members.map { NodeID(rawValue: $0) })
-      let offline = file.nodes(notIn: members.union(newcomers))
-      let settings = QuorumSettings(file)
-      let needsVoter =
-        settings.canBeQuorate(members, withDevice: true)
-        && !settings.canBeQuorate(members.subtracting(newcomers), withDevice: voter != .device)
-      if needsVoter, !offline.isEmpty { throw failure(needing: voter, without: offline) }
-    }
   }
 
   private func failure(needing voter: Voter, without offline: [Node]) -> StepFailure {
@@ -104,11 +90,31 @@ struct JobUndoCheck {
     let needed =
       switch voter {
       case .device: SystemService.device.name
-      case .newcomers: list(context.outsiders.map { escaped($0.name) })
+      case .outsiders: list(context.outsiders.map { escaped($0.name) })
       }
     return StepFailure(
       "a rollback would do harm now: without \(names), the members need the vote of \(needed) for "
         + "quorum",
       advice: "bring \(names) back first")
+  }
+}
+
+extension JobContext {
+  /// Returns the offline nodes without which a quorate partition needs a voter; nil if none does.
+  func offlineNodes(replacedBy voter: JobUndoCheck.Voter) -> [Node]? {
+    let stopped = voter == .outsiders ? Set(outsiders.map { NodeID(rawValue: $0.id) }) : []
+    for case .success(let machine) in look(at: members) {
+      guard let cluster = machine.cluster, cluster.isQuorate == true,
+        let file = machine.configuration
+      else { continue }
+      let present = Set(cluster.members.map { NodeID(rawValue: $0) })
+      let offline = file.nodes(notIn: present.union(stopped))
+      let settings = QuorumSettings(file)
+      let needsVoter =
+        settings.canBeQuorate(present, withDevice: true)
+        && !settings.canBeQuorate(present.subtracting(stopped), withDevice: voter != .device)
+      if needsVoter, !offline.isEmpty { return offline }
+    }
+    return nil
   }
 }
