@@ -99,6 +99,8 @@ extension SafeEditor {
   /// it is.
   public func recover(isKeeping: Bool = false) throws(SafeEditError) -> [Recovery] {
     context.awaitOwnPmxcfs()
+    // The recovery reports a journal that can't be read.
+    if let open = try? openEntries().first { try requireConsent(to: "finish change \(open.id)") }
     return try ChangeRecovery(context: context).run(isKeeping: isKeeping)
   }
 
@@ -174,7 +176,23 @@ extension SafeEditor {
   ///   cost quorum or a member now; ``EditOptions/forced`` overrides that.
   public func decide(_ decision: UserDecision) throws(SafeEditError) -> JournalEntry? {
     try refuseDuringJob()
+    if let waiting = try unconfirmedEntry() {
+      let verb =
+        switch decision {
+        case .confirmed, .stands, .told: "confirm"
+        case .back: "roll back"
+        case .wait: "move the deadline of"
+        }
+      try requireConsent(to: "\(verb) change \(waiting.id)")
+    }
     return try context.decisionSender.decide(decision)
+  }
+
+  /// Throws if the observer says no to ending a change; our commands have no question for that.
+  private func requireConsent(to title: String) throws(SafeEditError) {
+    guard observer.ofPlans != nil || observer.goOn(with: SeriesStep(number: 1, of: [title])) else {
+      throw .interrupted("the observer has declined to \(title)")
+    }
   }
 
   /// The former name of ``unconfirmedEntry()``.

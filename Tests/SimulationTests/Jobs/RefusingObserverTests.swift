@@ -160,6 +160,21 @@ import Testing
     }
   }
 
+  @Test(arguments: [UserDecision.confirmed, .back, nil])
+  func aWaitingChangeIsNeitherDecidedNorRecovered(decision: UserDecision?) {
+    let change: Action = { program, _ in
+      var options = EditOptions(reachingFrom: program)
+      options.confirmWithin = 3600
+      _ = try program.live(command: "test", needsCluster: true).editor(options)
+        .apply(Self.request(SetKey("totem.join", to: "70")))
+    }
+    let question = expectObeyed(allowsSteps: false, after: change) { program, observer in
+      let editor = try Self.editor(program, observer)
+      if let decision { _ = try editor.decide(decision) } else { _ = try editor.recover() }
+    }
+    #expect(question.contains("change"), "\(question)")
+  }
+
   @Test func aChangeAndAReloadAreDeclined() {
     expectObeyed(allowsSteps: true) { program, observer in
       _ = try Self.editor(program, observer).apply(Self.request(SetKey("totem.join", to: "70")))

@@ -3,8 +3,7 @@ public import CorosyncStore
 /// A receiver of questions and events during a change.
 ///
 /// The questions that have a default are passed on to those that you must implement, so a no there
-/// is always obeyed. Only ``SafeEditor/recover(isKeeping:)`` and ``SafeEditor/decide(_:)`` ask
-/// nothing: they end a change that is written already, and a no must not block its rollback.
+/// is always obeyed.
 public protocol EditObserver: Sendable {
   /// Returns true to make a change, or a reload, that passes all checks.
   func confirm(_ edit: PreparedEdit) -> Bool
@@ -31,7 +30,7 @@ public protocol EditObserver: Sendable {
 
   /// Returns true to continue with the next step, after all previous ones were verified.
   ///
-  /// It is also asked once before an unfinished job is resumed or rolled back.
+  /// It is also asked once before an unfinished change or job is finished, confirmed or rolled back.
   func goOn(with step: SeriesStep) -> Bool
 
   /// Receives an event; the change waits until this function returns.
