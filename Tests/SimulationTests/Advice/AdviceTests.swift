@@ -85,9 +85,10 @@ import Testing
     try follow(trouble, KnownResults(), job: "'\(CommandInOutage.name)'", isSearch: true)
   }
 
-  /// A removal is resumed on a node that is cut off, while the other member needs the leaving node.
-  @Test(.verySlow) func aResumedRemovalStopsNoNodeThatOthersNeed() throws {
-    let trouble = CommandInOutage(seed: 6_481_027_733)
+  /// A removal or an addition is resumed on a node that is cut off, while the others have quorum.
+  @Test(.verySlow, arguments: [6_481_027_733, 6_481_027_887] as [UInt64])
+  func aResumedJobStopsNoNodeThatOthersNeed(seed: UInt64) throws {
+    let trouble = CommandInOutage(seed: seed)
     try follow(trouble, KnownResults(), job: "'\(CommandInOutage.name)'", isSearch: true)
   }
 

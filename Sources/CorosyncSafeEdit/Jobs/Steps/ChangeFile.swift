@@ -112,7 +112,10 @@ struct ChangeFile: JobStep {
   private func advice(
     _ machine: Participant, _ live: Configuration, _ context: JobContext
   ) -> String {
+    // If this node is the one that is cut off, stopping the member would end the others' quorum.
+    let lacksQuorum = (try? context.cluster())?.state.quorum?.isQuorate == false
     guard let state = try? context.states(of: [machine]).first?.state,
+      !(lacksQuorum && state.cluster?.isQuorate == true),
       needsSync(state, with: live), let thisNode = context.here, let reached = context[machine]
     else { return "to find the cause: \(here: "corosync-edit doctor \(machine.name)")" }
     let commands: [ShellCommand] = [
