@@ -176,6 +176,7 @@ $(release) $(static): export COROSYNC_EDIT_COMMIT = \
 
 # Without symbols and exported names, the program has less than half of the size. Debugging
 # information would be dropped with the symbols, so no time is spent on it.
+# -Osize would build a third faster, but make "lint" of many files a fifth slower.
 stripped := -c release --static-swift-stdlib -debug-info-format none -Xlinker -s
 
 # With the same options, the library uses the objects of the program.

@@ -57,7 +57,7 @@ struct CheckDescriptionTests {
         "\(name)" has no description. Add a CheckDescription to its group in \
         \(Self.folder), in CheckDescription+Reload.swift for a hazard, else in \
         CheckDescription+Cluster.swift. Then update the manual with \
-        "COROSYNC_EDIT_REWRITE=1 make quick FILTER=ManualChecksTests". If the text is no name of a \
+        "COROSYNC_EDIT_REWRITE=1 make quick FILTER=GeneratedTextTests". If the text is no name of a \
         check, add it to otherNames in this test.
         """)
     }

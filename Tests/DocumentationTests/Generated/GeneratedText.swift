@@ -9,6 +9,7 @@ enum GeneratedText: String, CaseIterable {
   case rules = "rules.md"
   case logMessages = "reference/log-messages.md"
   case rulesManual = "man/corosync-edit-rules.8"
+  case checksManual = "man/corosync-edit-checks.8"
 
   func text() throws -> String {
     switch self {
@@ -17,6 +18,7 @@ enum GeneratedText: String, CaseIterable {
     case .rules: RulesPage.text
     case .logMessages: MessagesPage.text
     case .rulesManual: RulesManual.text
+    case .checksManual: ChecksManual.text
     }
   }
 }

@@ -2,7 +2,7 @@ package import CorosyncConf
 
 /// The meaning of a check whose name a refusal or a note prints in brackets.
 ///
-/// `explain` prints these texts, and the section CHECKS of the manual is generated from them.
+/// `explain` prints these texts, and corosync-edit-checks(8) is generated from them.
 package struct CheckDescription: Sendable {
   package let id: RuleID
 

@@ -1,13 +1,18 @@
 import CorosyncConf
 import CorosyncSafeEdit
-import TestSupport
-import Testing
 
-/// The section CHECKS of the manual, made from the texts that `explain` prints.
-enum ManualChecks {
-  static var section: String {
+/// The manual page with all checks, made from the texts that `explain` prints.
+enum ChecksManual {
+  static var text: String {
     let head = """
       .\\" Made by a test. Edit Sources/CorosyncSafeEdit/Host/CheckDescriptions.
+      .Dd November 21, 2026
+      .Dt COROSYNC-EDIT-CHECKS 8
+      .Os
+      .Sh NAME
+      .Nm corosync-edit-checks
+      .Nd why a change to a corosync cluster is refused
+      .Sh DESCRIPTION
       If a change is refused, the message ends with the name of the check in brackets.
       .Ql corosync-edit explain NAME
       prints its description.
@@ -16,13 +21,21 @@ enum ManualChecks {
       Some checks can't be overridden.
       A file that already has a value that would fail at a later start can still be
       changed.
+      .Sh CHECKS
 
       """
     let groups = CheckGroup.allCases.map { group in
       let items = group.checks.map { ".It Cm \($0.id)\n\(RulesManual.filled($0.meaning))" }
       return "\(introduction(to: group))\n.Bl -tag -width Ds\n\(items.joined()).El\n"
     }
-    return head + groups.joined()
+    let references = """
+      .Sh SEE ALSO
+      .Xr corosync-edit 8 ,
+      .Xr corosync-edit-change 8 ,
+      .Xr corosync-edit-rules 8
+
+      """
+    return head + groups.joined() + references
   }
 
   private static func introduction(to group: CheckGroup) -> String {
@@ -60,12 +73,5 @@ enum ManualChecks {
     case .others: ".Ss Other checks"
     case .preconditions: ".Pp\nThese checks can't be overridden:"
     }
-  }
-}
-
-struct ManualChecksTests {
-  /// With COROSYNC_EDIT_REWRITE=1 the test writes the section anew, and fails.
-  @Test func `the manual has the texts of explain`() throws {
-    try ManPage("corosync-edit-change.8").expect(section: "CHECKS", toBe: ManualChecks.section)
   }
 }
