@@ -181,7 +181,7 @@ struct Person: EditObserver {
   }
 
   private func readWarnings(of edit: PreparedEdit) {
-    read(edit.warningsOfChecks)
+    read(edit.checks.warnings)
   }
 
   func confirmJob(_ preview: ChangePreview) -> Bool {

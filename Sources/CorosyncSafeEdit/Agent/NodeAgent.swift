@@ -223,7 +223,8 @@ package final class NodeAgent {
       return .runningKeys(
         Data(running.keys.document.bytes), isDamaged: running.isDamaged, observed: running.observed)
     case .sendPendingRestarts: return .output(try JSONEncoder().encode(editor().pendingRestarts()))
-    case .recordSettingsInUse: try editor().recordSettingsInUse()
+    case .recordSettingsInUse:
+      try ReloadWithoutChange(context: editor().context).recordOwnSettingsInUse()
     case .replaceEdit(let edit, let bytes, let allowsHardLinks):
       let lock = try store.lock()
       defer { lock.release() }

@@ -325,6 +325,12 @@ extension SafeEditor {
     return timers.ending(in: live).isEmpty ? nil : timers.warning(about: live)
   }
 
+  /// True if a content would take this machine to another cluster, with a configuration of
+  /// Pacemaker that is not from there.
+  package func joinsWithPacemaker(by bytes: [UInt8]) throws(SafeEditError) -> Bool {
+    try context.bringsForeignCIB(by: bytes)
+  }
+
   /// Throws if a running daemon uses the file, and this program can't ask it.
   package func refuseIfDaemonCannotBeAsked() throws(SafeEditError) { try requireAskableDaemon() }
 

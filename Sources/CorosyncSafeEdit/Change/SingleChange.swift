@@ -6,16 +6,13 @@ import CorosyncStore
 /// A change replaces ``OneFile`` or the ``FilesOfAllNodes``. If its program dies after that,
 /// ``ChangeRecovery`` or the ``ChangeGuard`` of each node does the rest.
 struct SingleChange: UsesEditContext {
-  /// The number of times that a change is made again because others changed the file meanwhile.
-  static let tries = 20
-
-  private(set) var context: EditContext
+  let context: EditContext
 
   /// The reason why the local copies of Proxmox VE can't be changed; nil if there is none.
-  private var obstacle: Objection?
+  private let obstacle: Objection?
 
   /// The copies that other nodes keep in place of the shared file, which the change replaces.
-  private var newerCopies = OtherNodesPreflight.NewerCopies()
+  private let newerCopies: OtherNodesPreflight.NewerCopies
 
   /// Returns the reason why the local copies of Proxmox VE can't be changed; nil if there is none.
   static func obstacle(in context: EditContext) throws(SafeEditError) -> ProxmoxFileChoice.Obstacle?
@@ -24,35 +21,38 @@ struct SingleChange: UsesEditContext {
     return try context.proxmoxFileChoice.obstacle()
   }
 
-  /// Finds out through which files a content reaches the nodes of Proxmox VE.
-  init(context: EditContext) throws(SafeEditError) {
-    try self.init(context: context, obstacle: Self.obstacle(in: context))
-  }
-
   /// Chooses the files through which a content reaches the nodes of Proxmox VE.
   ///
   /// A change writes the local copies first, which the nodes can roll back. With an `obstacle` to
   /// that, it writes only the shared file.
-  init(context: EditContext, obstacle: ProxmoxFileChoice.Obstacle?) throws(SafeEditError) {
-    self.context = context
-    self.obstacle = obstacle?.reason
-    guard store.backend.distributes else { return }
+  static func choosingFiles(in context: EditContext, despite obstacle: ProxmoxFileChoice.Obstacle?)
+    throws(SafeEditError) -> SingleChange
+  {
+    var context = context
+    var newerCopies = OtherNodesPreflight.NewerCopies()
     if let obstacle {
-      try refuseIfLocalCopiesAreNeeded(because: obstacle.reason)
-      var options = options
+      try refuseIfLocalCopiesAreNeeded(in: context, because: obstacle.reason)
+      var options = context.options
       options.nodeSetup.changesOwnCopies = false
-      self.context = context.with(options: options)
+      context = context.with(options: options)
     }
-    let writesLocalCopies = localNode.setup.changesOwnCopies && !role.isPreview
-    if writesLocalCopies { return }
-    // pmxcfs does not replace a local copy that has a higher `config_version` than the shared file.
-    newerCopies = try self.context.otherNodesPreflight.newerCopies()
-    let highest = newerCopies.copies.map(\.version).max() ?? 0
-    self.context = self.context.adjusting { $0.highestCopyVersion = highest }
+    let writesLocalCopies =
+      context.localNode.setup.changesOwnCopies && !context.perChange.role.isPreview
+    if context.store.backend.distributes, !writesLocalCopies {
+      // pmxcfs does not replace a local copy that has a higher `config_version` than the shared file.
+      newerCopies = try context.otherNodesPreflight.newerCopies()
+      let highest = newerCopies.copies.map(\.version).max() ?? 0
+      context = context.adjusting { $0.highestCopyVersion = highest }
+    }
+    return SingleChange(context: context, obstacle: obstacle?.reason, newerCopies: newerCopies)
   }
 
   /// Throws if the change depends on the rollback that only the local copies can promise.
-  private func refuseIfLocalCopiesAreNeeded(because obstacle: Objection) throws(SafeEditError) {
+  private static func refuseIfLocalCopiesAreNeeded(
+    in context: EditContext, because obstacle: Objection
+  ) throws(SafeEditError) {
+    let perChange = context.perChange
+    let role = perChange.role
     // A job needs the local copies too: it overrides checks because it counts on changing all nodes
     // at the same time.
     let needsRollback =
@@ -71,36 +71,6 @@ struct SingleChange: UsesEditContext {
     }
   }
 
-  /// Makes a step of a series.
-  ///
-  /// It makes the same checks as ``ChangePipeline``. But it makes no ``ChangePlan``, because that
-  /// could start another series.
-  func run(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
-    var warnings: [String] = []
-    for attempt in 1...Self.tries {
-      let preflight = WritePreflight(waitingFor: context)
-      var edit = try prepare(request)
-      if edit.isUnchanged { return EditOutcome(.unchanged, edit, state: edit.state) }
-      guard edit.objections.isEmpty else { throw .refused(edit) }
-      let files = try reachFiles(for: edit, request, after: preflight, isRepeated: attempt > 1)
-      switch try files.compare(with: edit) {
-      case .asExpected: break
-      case .different(let files): throw .differentFiles(files)
-      case .unchanged(let edit): return EditOutcome(.unchanged, edit, state: edit.state)
-      case .revised(let revised):
-        guard revised.objections.isEmpty else { throw .refused(revised) }
-        edit = revised
-      }
-      warnings += try check(&edit, on: files)
-      if options.isDryRun { return EditOutcome(.dryRun, edit, state: edit.state) }
-      if let reason = observer.interruption { throw .interrupted(reason) }
-      if let outcome = try write(edit, to: files, request) {
-        return finish(outcome.adding(warnings))
-      }
-    }
-    throw .outrun(tries: Self.tries)
-  }
-
   /// The warnings about nodes of Proxmox VE whose local copies could not be read.
   var warningsOfCopies: [String] { newerCopies.warnings }
 
@@ -109,18 +79,16 @@ struct SingleChange: UsesEditContext {
     try ChangePreparation(context: context).prepareAfterOpenChanges(request)
   }
 
-  /// Sets the delivery of a change, and lets its nodes check it; returns their warnings.
-  func check(_ edit: inout PreparedEdit, on files: any FilesToChange) throws(SafeEditError)
-    -> [String]
+  /// Lets the nodes check a change that has its ``delivery(of:)``; throws their objections.
+  func check(_ edit: PreparedEdit, on files: any FilesToChange) throws(SafeEditError) -> NodeChecks
   {
-    edit.delivery = delivery(of: edit)
     if let objection = try RunningIPVersionCheck(localNode: localNode).objection(to: edit) {
       throw .objected([objection])
     }
-    return try files.check(&edit)
+    return try files.check(edit)
   }
 
-  private func delivery(of edit: PreparedEdit) -> Delivery {
+  func delivery(of edit: PreparedEdit) -> Delivery {
     if let obstacle { return .sharedFileOnly(because: obstacle) }
     return context.members.nodes(changedBy: edit).isEmpty ? .oneFile : .allNodes
   }
@@ -133,7 +101,7 @@ struct SingleChange: UsesEditContext {
     try preflight.check(edit)
     let budget = TimeBudget(from: edit.live, to: edit.candidate)
     let context = context.with(options: options.allowing(budget))
-    if let files = try FilesOfAllNodes(for: edit, request, context) { return files }
+    if let files = try FilesOfAllNodes.connect(for: edit, request, context) { return files }
     guard perChange.confirmWithin == nil else {
       throw .impossible(
         "--confirm-within requires a change on several nodes over ssh",

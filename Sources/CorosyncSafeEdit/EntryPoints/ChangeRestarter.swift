@@ -3,10 +3,17 @@ import CorosyncStore
 import SystemPackage
 
 /// Checks and runs the phases of a plan that are restart jobs.
-struct ChangeRestarter {
+final class ChangeRestarter: RestartPhases {
   private static let deviceTimeoutKey = "quorum.device.timeout"
 
   private var runner: JobRunner
+
+  /// The job with which the plan that was checked last begins: a stop of all nodes, or a restart of
+  /// corosync-qdevice. Other restarts can be prepared only after the phases before them.
+  private var firstJob: PreparedJob?
+
+  /// The refused or failed restart that has ended the change before the file was written.
+  private var failure: ChangeOutcome.Restart?
 
   /// Throws if the options keep the change from being final on all nodes.
   init(_ context: EditContext, _ request: EditRequest) throws(SafeEditError) {
@@ -28,29 +35,40 @@ struct ChangeRestarter {
     runner.isPartOfChange = true
   }
 
-  /// Adds the effects of its restart to a plan; throws if the restart would be refused.
-  ///
-  /// Returns the job that the plan begins with, if there is one: a stop of all nodes, or a restart of
-  /// corosync-qdevice. Other restarts can be prepared only after the phases before them.
-  func check(_ plan: inout ChangePlan) throws(SafeEditError) -> PreparedJob? {
-    if plan.phases == [.stopAll] {
-      let job = try runner.prepare(.restart(with: plan.edit))
-      plan.edit = job.edit ?? plan.edit
-      plan.edit.restart = job.shownPlan
-      return job
+  func check(_ plan: ChangePlan) throws(SafeEditError) -> ChangePlan {
+    do {
+      return try plan.phases == [.stopAll] ? checkStopOfAll(plan) : checkRestarts(around: plan)
+    } catch {
+      failure = .refused(error)
+      throw error
     }
-    let first = try deviceRestart(before: plan)
-    plan.edit.restartsDeviceFirst = first != nil
+  }
+
+  private func checkStopOfAll(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan {
+    let job = try runner.prepare(.restart(with: draft.edit))
+    firstJob = job
+    var plan = draft
+    plan.edit = job.edit ?? plan.edit
+    plan.edit.restarts.shown = job.shownPlan
+    plan.checks.newLinks = plan.edit.checks.newLinks
+    return plan
+  }
+
+  private func checkRestarts(around draft: ChangePlan) throws(SafeEditError) -> ChangePlan {
+    var plan = draft
+    firstJob = try deviceRestart(before: plan)
+    plan.edit.restarts.beginWithDevice = firstJob != nil
     let endsWithRestart = plan.phases.last == .restart || plan.phases.last == .stopAll
     if endsWithRestart, !plan.edit.isUnchanged {
       let job = try runner.prepare(.restart(after: plan.edit))
-      if job.hasWork { plan.edit.restart = job.shownPlan }
+      if job.hasWork { plan.edit.restarts.shown = job.shownPlan }
     }
-    if let first {
-      plan.edit.restart = (plan.edit.restart ?? ShownPlan()).adding(first.shownPlan)
+    if let firstJob {
+      let later = plan.edit.restarts.shown ?? ShownPlan()
+      plan.edit.restarts.shown = later.adding(firstJob.shownPlan)
       plan.edit.pendingKeys?.device.removeAll { $0 == Self.deviceTimeoutKey }
     }
-    return first
+    return plan
   }
 
   /// Returns the restart of corosync-qdevice without which a reload would cost the device's vote.
@@ -61,29 +79,32 @@ struct ChangeRestarter {
     return job.hasWork ? job : nil
   }
 
-  /// Runs the restart of corosync-qdevice that comes before a plan; returns an outcome if it fails.
-  ///
-  /// `checkedJob` is the result of ``check(_:)``.
-  func run(before plan: ChangePlan, checkedJob: PreparedJob?) -> ChangeOutcome? {
-    guard plan.edit.restartsDeviceFirst, let checkedJob else { return nil }
-    let outcome = ChangeOutcome(restart: runPrepared(checkedJob))
-    return outcome.isSuccess ? nil : outcome
+  func run(before plan: ChangePlan) throws(SafeEditError) {
+    guard plan.edit.restarts.beginWithDevice, let firstJob else { return }
+    let restart = runPrepared(firstJob)
+    if ChangeOutcome(restart: restart).isSuccess { return }
+    failure = restart
+    throw .objected([Objection(message: "corosync-qdevice was not restarted")])
+  }
+
+  /// Returns the outcome of the restart if that is why a change has thrown an error; otherwise nil.
+  func outcome(ofChangeEndedBy error: SafeEditError) -> ChangeOutcome.Restart? {
+    if case .declined(let edit) = error, edit.delivery == .whileStopped { return .declined }
+    return failure
   }
 
   /// Runs the last phase of a plan if that is a restart, after its other phases have succeeded.
-  ///
-  /// `checkedJob` is the result of ``check(_:)``.
-  func run(_ plan: ChangePlan, after file: FileOutcome, checkedJob: PreparedJob?) -> ChangeOutcome {
+  func run(_ plan: ChangePlan, after file: FileOutcome) -> ChangeOutcome {
     let isDryRun = runner.options.isDryRun
     let hasEarlierPhases = plan.phases.count > 1
-    let wasShownWithChange = plan.edit.restart != nil
+    let wasShownWithChange = plan.edit.restarts.shown != nil
     switch plan.phases.last {
     case .stopAll where isDryRun:
       // The job can't be tried, because a dry run of the earlier phases has not written their file.
       if hasEarlierPhases { return ChangeOutcome(file: file) }
       return ChangeOutcome(restart: run(.restart(with: plan.edit), asks: true))
     case .stopAll:
-      if let checkedJob { return ChangeOutcome(restart: runPrepared(checkedJob)) }
+      if let firstJob { return ChangeOutcome(restart: runPrepared(firstJob)) }
       return ChangeOutcome(
         restart: prepareAndRun(.restart(with: plan.edit)), hasRestoredFiles: hasEarlierPhases)
     case .restart where isDryRun:

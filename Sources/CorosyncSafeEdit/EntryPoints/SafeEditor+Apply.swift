@@ -61,6 +61,11 @@ extension SafeEditor {
       + edit.tasksForAbsentNodes
   }
 
+  /// Returns the tasks that an earlier program's change leaves; empty unless it has succeeded.
+  package func tasksLeft(afterFinishing outcome: FileOutcome) -> [ShownPlan.Tasks] {
+    outcome.finishedChange.map(tasks(afterChanging:to:)) ?? []
+  }
+
   /// Returns the request of this program and its user.
   func request(for operations: [any EditOperation]) -> EditRequest {
     EditRequest(.operations(operations), command: store.journal.process.command, user: geteuid())
@@ -77,7 +82,7 @@ extension SafeEditor {
     let canTakeSteps = cluster != nil || renumbering != nil
     var methods = canTakeSteps ? methods : methods.subtracting(.steps)
     if renumbering == nil, needsNoRestart(for: request) { methods.remove(.restart) }
-    return try AttendedChange(request, allowing: methods, context).run(renumbering)
+    return try applyAttended(request, allowing: methods, on: renumbering)
   }
 
   /// True if a file that owns the cluster reaches a stopped node, which will start with it anyway.

@@ -18,7 +18,7 @@ extension SafeEditor {
   /// - Throws: ``SafeEditError`` if the file was not replaced.
   @available(*, deprecated, message: "use apply(_:allowing:)")
   public func run(_ request: EditRequest) throws(SafeEditError) -> EditOutcome {
-    guard let file = try AttendedChange(request, allowing: [], context).run().file else {
+    guard let file = try applyAttended(request, allowing: []).file else {
       preconditionFailure("only a restart can take the place of the change")
     }
     return file.withoutSteps
@@ -32,10 +32,10 @@ extension SafeEditor {
   public func runInSteps(_ request: EditRequest) throws(SafeEditError) -> SeriesOutcome? {
     let unfinished = UnattendedChange(context: context, methods: .steps)
     if let outcome = try unfinished.continueSeries(of: request) { return outcome }
-    let members = try ObservedMembers(
-      for: request, allowing: .steps, ChangeAttempt(scope: .allMembers), context)
+    let attempt = ChangeAttempt(origin: .agreedWork, scope: .allMembers)
+    let members = try ObservedMembers.observe(for: request, allowing: .steps, attempt, context)
     guard try ChangePlan.linkSteps(of: members.situation.edit) != nil,
-      case .series(let outcome) = try AttendedChange(request, allowing: .steps, context).run().file
+      case .series(let outcome) = try applyAttended(request, allowing: .steps).file
     else { return nil }
     return outcome
   }

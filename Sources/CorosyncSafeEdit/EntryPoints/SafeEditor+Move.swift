@@ -26,7 +26,7 @@ extension SafeEditor {
         "\"\(escaped(record.command))\" can't be finished, because the cluster runs another file",
         instead: "give it up: \(here: Cause.repair)")
     }
-    return try AttendedChange(request, allowing: methods, context).run(renumbering).file
+    return try SafeEditor(context).applyAttended(request, allowing: methods, on: renumbering).file
   }
 
   private var recordOfMove: (record: JobRecord, move: RepairRecord.Move)? {

@@ -97,7 +97,7 @@ struct ChangeReporter: WaitObserver, PlanObserver {
     // An earlier plan may have shown all that the restart does.
     if needsNoAnswer, screen.hasAnnounced(restart.plan.daemons) { return true }
     // If the restart belongs to a change of the file, the plan of that change shows both.
-    if let edit = restart.edit, edit.restart != nil { return confirm(edit) }
+    if let edit = restart.edit, edit.restarts.shown != nil { return confirm(edit) }
     let plan = restart.preview.plan
     return screen.confirm(plan, asking: needsNoAnswer ? nil : plan.questionOfRestart)
   }

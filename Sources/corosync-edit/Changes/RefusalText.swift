@@ -44,8 +44,8 @@ struct RefusalText {
 
   /// The objections to the change, each with advice.
   var objections: [String] {
-    guard edit.obstacles.isEmpty else {
-      return edit.obstacles.flatMap(\.errorLines)
+    guard edit.handEdits.obstacles.isEmpty else {
+      return edit.handEdits.obstacles.flatMap(\.errorLines)
     }
     let text = findingText
     return edit.objections.findings.flatMap { text.lines($0) }

@@ -160,7 +160,7 @@ final class JobSimulation: Sendable {
     case .job:
       let prepared = try runner().prepare(job.request)
       let warnings = prepared.plan.shown.warnings.map(\.message)
-      Person(world: world).read(warnings + (prepared.edit?.warningsOfChecks ?? []))
+      Person(world: world).read(warnings + (prepared.edit?.checks.warnings ?? []))
       let ids = prepared.context.machines.map { Int($0.id) - 1 }
       let absent = (0..<job.count).filter { !ids.contains($0) }
       knowledge.withLock { $0.absent = Array(Set($0.absent + absent)).sorted() }

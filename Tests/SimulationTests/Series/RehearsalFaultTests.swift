@@ -58,7 +58,7 @@ import Testing
       let state = world.state.withLock { $0 }
       guard !state.programs[program].isDead else { return false }
       let asked = Question(
-        warnings: edit.warningsOfChecks,
+        warnings: edit.checks.warnings,
         followsUnfinishedRehearsal: state.hasUnfinishedRehearsal(of: program))
       question.withLock { $0 = asked }
       return false

@@ -20,9 +20,9 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   private var views: [NodeFileAndOpenChanges] = []
 
   /// Starts the agents; returns nil if the change replaces only this node's file.
-  init?(
-    for draft: PreparedEdit, _ request: EditRequest, _ context: EditContext
-  ) throws(SafeEditError) {
+  static func connect(for draft: PreparedEdit, _ request: EditRequest, _ context: EditContext)
+    throws(SafeEditError) -> FilesOfAllNodes?
+  {
     let members = context.members
     let nodes = members.nodes(changedBy: draft)
     guard !nodes.isEmpty, let reach = context.options.reach, let local = draft.state?.localNode
@@ -30,6 +30,10 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     let (group, missing) = try members.connect(to: nodes, from: local, by: reach)
     guard missing.isEmpty else { throw .unreachable(missing, draft) }
     if let reason = context.observer.interruption { throw .interrupted(reason) }
+    return FilesOfAllNodes(context: context, request: request, group: group)
+  }
+
+  private init(context: EditContext, request: EditRequest, group: [NodeConnection]) {
     self.context = context
     self.request = request
     self.group = group
@@ -38,7 +42,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   private var preparation: ChangePreparation { ChangePreparation(context: context) }
   private var wait: OpenChangeWait { context.openChangeWait }
 
-  var nodes: [String] { group.map(\.label) }
+  private var nodes: [String] { group.map(\.label) }
 
   func compare(with draft: PreparedEdit) throws(SafeEditError) -> FileComparison {
     // The wait must not throw for different files, because they are a result of this function.
@@ -87,7 +91,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     return request.with(.operations([operation]))
   }
 
-  func check(_ edit: inout PreparedEdit) throws(SafeEditError) -> [String] {
+  func check(_ edit: PreparedEdit) throws(SafeEditError) -> NodeChecks {
     // A change that is planned from the running file has no files to compare.
     if views.isEmpty { views = try wait.states(of: group) }
     let ofProxmox = zip(group, views).filter { _, view in view.isOfProxmox }
@@ -96,9 +100,8 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     // The contents of the steps are checked here first, or every node would repeat the objections.
     try IntermediateFileCheck(check: context.contentCheck).refuse(edit, asksMachine: false)
     try checkOnEachNode(edit)
-    guard let findings = try LinkPreflight(of: edit, context)?.run(on: group) else { return [] }
-    edit.newLinks = findings.links
-    return findings.warnings
+    let links = try LinkPreflight(of: edit, context)?.run(on: group)
+    return NodeChecks(nodes: nodes, warnings: links?.warnings ?? [], newLinks: links?.links ?? [])
   }
 
   /// Lets each node check the change; throws their objections, or if their key files differ.

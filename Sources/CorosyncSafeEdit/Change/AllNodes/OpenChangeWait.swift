@@ -233,7 +233,7 @@ extension SafeEditError {
   /// The program that made the change is named in preference to a guard.
   static func notSettled(_ open: [(node: String, change: NodeOpenChange)]) -> SafeEditError {
     guard let first = open.first(where: { !$0.change.isGuarded }) ?? open.first else {
-      return .outrun(tries: SingleChange.tries)
+      return .outrun(tries: ChangeAttempt.limit)
     }
     if first.change.isGuarded {
       // Killing a guard would only start the next one.

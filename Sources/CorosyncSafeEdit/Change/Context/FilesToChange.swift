@@ -2,19 +2,14 @@ import CorosyncStore
 
 /// The files that a change replaces.
 protocol FilesToChange {
-  /// The names of the nodes that have one of the files each; empty for a single file.
-  var nodes: [String] { get }
-
   /// Compares all files with a change that was prepared from only one of them.
   func compare(with draft: PreparedEdit) throws(SafeEditError) -> FileComparison
 
   /// Tells the observer which nodes were reached.
   func announce(_ edit: PreparedEdit)
 
-  /// Throws the objections of the other nodes; returns warnings about what could not be checked.
-  ///
-  /// The change gets the reports of its new links.
-  func check(_ edit: inout PreparedEdit) throws(SafeEditError) -> [String]
+  /// Lets the nodes check a change; throws their objections.
+  func check(_ edit: PreparedEdit) throws(SafeEditError) -> NodeChecks
 
   /// Records the change and replaces the files; returns nil if another program was faster.
   ///

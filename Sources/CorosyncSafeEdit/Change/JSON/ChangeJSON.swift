@@ -63,7 +63,7 @@ extension JSONObject {
   /// Describes the links that a change sets up, and those that will carry the traffic.
   fileprivate init(linksOf edit: PreparedEdit) {
     self = [
-      "newLinks": edit.newLinks.isEmpty ? nil : edit.newLinks.map { JSONObject($0) },
+      "newLinks": edit.checks.newLinks.isEmpty ? nil : edit.checks.newLinks.map { JSONObject($0) },
       "activeLinks": TrafficForecast(after: edit)?.active.map(\.rawValue),
     ]
   }

@@ -96,7 +96,7 @@ extension LinkReport {
 extension PreparedEdit {
   /// Returns the address in the new file that a warning of the checks is about; nil for others.
   func place(ofWarning message: String) -> Range<Int>? {
-    for link in newLinks where !link.isTemporary {
+    for link in checks.newLinks where !link.isTemporary {
       guard let stray = link.strays.first(where: { $0.message == message }) else { continue }
       return candidate.node(stray.node)?.addresses[link.number]?.range
     }

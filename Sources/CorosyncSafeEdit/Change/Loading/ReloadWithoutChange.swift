@@ -20,7 +20,7 @@ struct ReloadWithoutChange: UsesEditContext {
       .loadAndVerify(edit.candidate, over: edit.live, before: edit.state)
     return ReloadOutcome(
       configuration: edit.candidate, reasons: result.reasons + result.warnings, state: result.state,
-      warnings: edit.warningsOfChecks + warningsOfRecord,
+      warnings: edit.checks.warnings + warningsOfRecord,
       pendingKeys: edit.pendingKeys ?? PendingKeys(of: edit))
   }
 
@@ -34,15 +34,16 @@ struct ReloadWithoutChange: UsesEditContext {
   func reviewed(_ edit: PreparedEdit) -> PreparedEdit {
     var edit = edit
     let change = ReviewedChange(edit, besides: WorkOfCaller(), context)
-    edit.review = ChangeReview(of: change).withoutRefusal
-    edit.workloads = localNode.setup.machine?.workloads()
+    edit.presentation = PreparedEdit.Presentation(
+      review: ChangeReview(of: change).withoutRefusal,
+      workloads: localNode.setup.machine?.workloads())
     return edit
   }
 
   /// Lets all members note the values that only a restart will replace; returns warnings.
   private func recordSettingsInUse(in state: ClusterState?) throws(SafeEditError) -> [String] {
     var failed: [String] = []
-    if (try? SafeEditor(context).recordSettingsInUse()) == nil { failed.append("this node") }
+    if (try? recordOwnSettingsInUse()) == nil { failed.append("this node") }
     if let (group, missing) = try context.members.connect(in: state, besides: state?.localNode) {
       let answers = group.ask(.recordSettingsInUse, within: .seconds(30))
       failed += answers.filter { !$0.answer.isDone }.map(\.node.label) + missing.map(\.label)
@@ -52,6 +53,18 @@ struct ReloadWithoutChange: UsesEditContext {
       "the pending restart was not recorded on \(list(failed.map { escaped($0) })), so restart all "
         + "nodes without --if-needed"
     ]
+  }
+
+  /// Records the values that a reload of the file will hide, unless they are on record already.
+  func recordOwnSettingsInUse() throws {
+    if try knowsContentAtStart() { return }
+    let file = try liveConfiguration()
+    let loaded = try (try? silentFinder.ownContent())?.file ?? running(besides: file)
+    let waiting = Plan(from: loaded, to: file, rules: HazardRuleSet([])).steps
+      .filter(\.effect.isRestart)
+    if waiting.isEmpty { return }
+    let inUse = try file.document.undoing(waiting.map(\.change))
+    try SettingsInUse(in: store.journal.directory).record(inUse.bytes)
   }
 
   /// Returns the change from the running configuration to the file; throws if it is refused.
@@ -92,24 +105,26 @@ struct ReloadWithoutChange: UsesEditContext {
     _ = try ChangePlan(for: situation, allowing: [], context.planOptions)
 
     warnings += QuorumDip.warnings(through: [loaded, configuration], in: before)
-    edit.warningsOfChecks = warnings
-    try checkMachines(for: &edit, loading: configuration, over: loaded, from: before.localNode)
+    warnings += try checkMachines(
+      for: edit, loading: configuration, over: loaded, from: before.localNode)
+    edit.checks = NodeChecks(warnings: warnings)
     edit.pendingKeys = context.restartForecast.keys(after: edit)
     return edit
   }
 
-  /// Checks the name lookups, hosts and links of the members, and adds the warnings to the edit.
+  /// Checks the name lookups, hosts and links of the members; returns warnings.
   private func checkMachines(
-    for edit: inout PreparedEdit, loading file: Configuration, over loaded: Configuration,
+    for edit: PreparedEdit, loading file: Configuration, over loaded: Configuration,
     from local: NodeID
-  ) throws(SafeEditError) {
-    edit.warningsOfChecks += try context.nameLookupCheck
+  ) throws(SafeEditError) -> [String] {
+    var warnings = try context.nameLookupCheck
       .run(loading: [file], over: loaded, hasRollback: false)
-    edit.warningsOfChecks += try context.memberHostCheck.check(edit)
+    warnings += try context.memberHostCheck.check(edit)
     // Some members may already run the file, and a rehearsal would find their ports occupied.
     if let machine = localNode.setup.machine, let links = LinkPreflight(of: edit, context) {
-      edit.warningsOfChecks += try links.runWithoutProbes(from: local, on: machine).warnings
+      warnings += try links.runWithoutProbes(from: local, on: machine).warnings
     }
+    return warnings
   }
 
   /// Throws if a daemon of Proxmox VE would load a local copy that is not the shared file.

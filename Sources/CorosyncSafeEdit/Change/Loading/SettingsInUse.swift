@@ -24,17 +24,3 @@ struct SettingsInUse {
     try state.fileSystem.putWhole(content, at: path, permissions: 0o600)
   }
 }
-
-extension SafeEditor {
-  /// Records the values that a reload of the file will hide, unless they are on record already.
-  func recordSettingsInUse() throws {
-    if try knowsContentAtStart() { return }
-    let file = try liveConfiguration()
-    let loaded = try (try? silentFinder.ownContent())?.file ?? running(besides: file)
-    let waiting = Plan(from: loaded, to: file, rules: HazardRuleSet([])).steps
-      .filter(\.effect.isRestart)
-    if waiting.isEmpty { return }
-    let inUse = try file.document.undoing(waiting.map(\.change))
-    try SettingsInUse(in: store.journal.directory).record(inUse.bytes)
-  }
-}

@@ -124,7 +124,7 @@ struct FileOfQuoratePartition: UsesEditContext {
           advice: "check its host name and addresses, or add it on \(firstName) first")
       ])
     }
-    guard try SafeEditor(context).joinsWithPacemaker(by: bytes) else { return }
+    guard try context.bringsForeignCIB(by: bytes) else { return }
     let sync: ShellCommand = "corosync-edit sync --from \(members[0].target?.description ?? "NODE")"
     throw .objected([
       refusal(
@@ -169,5 +169,17 @@ extension EditRequest {
     -> Configuration?
   {
     (try? bytes(over: file.document, context.store.journal)).map(context.configuration)
+  }
+}
+
+extension EditContext {
+  /// True if a content would take this machine to another cluster, with a configuration of
+  /// Pacemaker that is not from there.
+  func bringsForeignCIB(by bytes: [UInt8]) throws(SafeEditError) -> Bool {
+    guard cluster == nil, LocalDaemonProcess.startsWith(store.file), PacemakerFacts.here() != nil
+    else {
+      return false
+    }
+    return try !liveConfiguration().isOfSameCluster(as: configuration(bytes))
   }
 }

@@ -17,9 +17,6 @@ struct OneFile: FilesToChange, UsesEditContext {
   /// True if an earlier attempt has checked the change on the other nodes.
   let isRepeated: Bool
 
-  /// Empty, because no other node gets the file from this program.
-  var nodes: [String] { [] }
-
   func compare(with draft: PreparedEdit) throws(SafeEditError) -> FileComparison {
     // An offline node may have rolled back an earlier change, and its version must stay unique.
     guard let state = draft.state, !draft.live.nodes(awayFrom: state).isEmpty else {
@@ -32,24 +29,26 @@ struct OneFile: FilesToChange, UsesEditContext {
 
   func announce(_ edit: PreparedEdit) {}
 
-  func check(_ edit: inout PreparedEdit) throws(SafeEditError) -> [String] {
+  func check(_ edit: PreparedEdit) throws(SafeEditError) -> NodeChecks {
     try IntermediateFileCheck(check: context.contentCheck).refuse(edit, asksMachine: true)
     // A repeated attempt skips the slow checks. They have passed once, and in the seconds that they
     // take, another program could change the file first again.
-    if isRepeated { return [] }
-    var warnings = try context.otherNodesPreflight.check(edit)
-    warnings += try context.memberHostCheck.check(edit)
+    var checks = NodeChecks()
+    if isRepeated { return checks }
+    checks.warnings = try context.otherNodesPreflight.check(edit)
+    checks.warnings += try context.memberHostCheck.check(edit)
     if let node = edit.state?.localNode, let machine = localNode.setup.machine,
       let findings = try LinkPreflight(of: edit, context)?.run(from: node, on: machine)
     {
-      edit.newLinks = findings.links
-      warnings += findings.warnings
+      checks.newLinks = findings.links
+      checks.warnings += findings.warnings
     }
     // The last check is for a new change of the file of a stopped corosync, and not for a copy of
     // another node's file.
-    if case .copy = request.content { return warnings }
-    guard let reach = context.reachOfStoppedNode else { return warnings }
-    return try warnings + StoppedNodeCheck(reach: reach).check(edit)
+    if case .copy = request.content { return checks }
+    guard let reach = context.reachOfStoppedNode else { return checks }
+    checks.warnings += try StoppedNodeCheck(reach: reach).check(edit)
+    return checks
   }
 
   /// Replaces the file; returns nil if another program was faster, and the change has to start

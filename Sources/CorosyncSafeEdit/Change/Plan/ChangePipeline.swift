@@ -1,83 +1,80 @@
 /// Takes a change from the request to its outcome: observe, plan, check, ask, run.
 ///
-/// Commands and the steps of jobs share this loop, and differ only in their ``PlanSupervisor``. The
-/// step of a series is planned already, and goes straight to ``SingleChange/run(_:)``.
+/// Commands, the steps of jobs and the steps of series all take this way.
 struct ChangePipeline: UsesEditContext {
   let context: EditContext
   let request: EditRequest
-  let methods: ChangeMethods
+  let origin: ChangeOrigin
+  var methods: ChangeMethods = []
 
   /// The machines of a renumbering; nil to observe the members in each attempt.
   var renumbering: (any ObservedNodes)?
 
-  func run<Supervisor: PlanSupervisor>(from first: ChangeAttempt, under supervisor: Supervisor)
-    throws(SafeEditError) -> Supervisor.Outcome
+  /// Nil unless the ``methods`` allow a restart.
+  var restarts: (any RestartPhases)?
+
+  /// The notes with which the plan of a copy explains why it takes the place of the user's request.
+  var notesOfCopy: [String] = []
+
+  /// Returns the plan with the outcome for the file; a restart at its end is left to the caller.
+  func run(lookingAt scope: ChangeAttempt.Scope = .thisNode) throws(SafeEditError)
+    -> (plan: ChangePlan, file: FileOutcome)
   {
-    var attempt = first
-    var supervisor = supervisor
-    for _ in 1...SingleChange.tries {
+    var attempt = ChangeAttempt(origin: origin, scope: scope)
+    var confirmation = PlanConfirmation(observer: observer, request: request)
+    for _ in 1...ChangeAttempt.limit {
       // 1. Observe.
-      var nodes: any ObservedNodes =
-        if let renumbering { renumbering } else {
-          try ObservedMembers(for: request, allowing: methods, attempt, context)
-        }
+      var nodes = try observe(attempt)
 
       // 2. Plan. Most refusals happen here, before any other node is asked.
-      var draft = try ChangePlan(for: nodes.situation, allowing: methods, context.planOptions)
+      let draft = try ChangePlan(for: nodes.situation, allowing: methods, context.planOptions)
 
-      // 3. Review the meaning of the change, and let every node check its part.
-      let review = try supervisor.review(draft)
-      draft.warnings += try supervisor.checkMembers(for: draft)
-      guard var plan = try nodes.check(draft) else {
+      // 3. Check the meaning of the change, each node's part in it, and its restarts.
+      let review = try reviewer?.review(draft)
+      guard var plan = try nodes.check(draft.warning(review?.warningsOfMembers ?? [])) else {
         attempt.scope = .allMembers
         continue
       }
-      if let refused = supervisor.check(&plan) { return refused }
-      supervisor.complete(&plan, with: review)
-      plan.completeEdit(confirmWithin: perChange.confirmWithin)
-      if options.isDryRun || !plan.changesFile {
-        if plan.changesFile { supervisor.showWithoutAsking(plan) }
-        return supervisor.finish(plan, after: try plan.preview(of: request, in: context))
-      }
+      if let keys = reviewer?.pendingKeys(after: plan) { plan.edit.pendingKeys = keys }
+      if let restarts { plan = try restarts.check(plan) }
+      plan.completeEdit(
+        with: reviewer?.presentation(of: plan, review), confirmWithin: perChange.confirmWithin)
 
-      // 4. Ask.
-      if let declined = try supervisor.ask(about: plan) { return declined }
+      // 4. Ask. A dry run ends in place of the question.
+      if options.isDryRun || !plan.changesFile {
+        if origin == .user, plan.changesFile { observer.ofPlans?.show(plan.edit) }
+        return (plan, try plan.preview(of: request, in: context))
+      }
+      if origin == .user { try confirmation.ask(about: plan) }
       if let reason = observer.interruption { throw .interrupted(reason) }
 
       // 5. Run, unless another program was faster.
-      if let failed = supervisor.begin(plan) { return failed }
-      if let file = try nodes.run(plan) { return supervisor.finish(plan, after: file) }
+      try restarts?.run(before: plan)
+      if let file = try nodes.run(plan) { return (plan, file) }
       attempt.startOver(after: nodes.situation)
     }
-    throw .outrun(tries: SingleChange.tries)
+    throw .outrun(tries: ChangeAttempt.limit)
+  }
+
+  private func observe(_ attempt: ChangeAttempt) throws(SafeEditError) -> any ObservedNodes {
+    if let renumbering { return renumbering }
+    return try ObservedMembers.observe(for: request, allowing: methods, attempt, context)
+  }
+
+  /// Nil for a part of other work, which was reviewed as a whole.
+  private var reviewer: PlanReviewer? {
+    guard origin == .user else { return nil }
+    return PlanReviewer(
+      context: context, request: request, methods: methods, isOfRenumbering: renumbering != nil,
+      notesOfCopy: notesOfCopy)
   }
 }
 
-/// The caller of a ``ChangePipeline``, which adds the question and the phases after the file.
-protocol PlanSupervisor {
-  associatedtype Outcome
+/// The phases of a plan that restart daemons; they are jobs, which this layer does not know.
+protocol RestartPhases {
+  /// Returns a plan with the effects of its restarts; throws if one of them would be refused.
+  func check(_ plan: ChangePlan) throws(SafeEditError) -> ChangePlan
 
-  /// Returns the part of the plan that follows from a ``ChangeReview``; throws if that refuses it.
-  func review(_ plan: ChangePlan) throws(SafeEditError) -> ShownPlan?
-
-  /// Gives a checked plan the result of ``review(_:)``, and whatever else only the user needs.
-  func complete(_ plan: inout ChangePlan, with review: ShownPlan?)
-
-  /// Throws if the members are in no state to begin new work; returns warnings.
-  func checkMembers(for plan: ChangePlan) throws(SafeEditError) -> [String]
-
-  /// Checks the phases that ``finish(_:after:)`` runs; returns an outcome if they are refused.
-  mutating func check(_ plan: inout ChangePlan) -> Outcome?
-
-  /// Takes the place of ``ask(about:)`` in a dry run.
-  func showWithoutAsking(_ plan: ChangePlan)
-
-  /// Returns nil if the plan may run; otherwise returns an outcome, or throws.
-  mutating func ask(about plan: ChangePlan) throws(SafeEditError) -> Outcome?
-
-  /// Runs what has to come before the file is changed; returns an outcome if that fails.
-  func begin(_ plan: ChangePlan) -> Outcome?
-
-  /// Runs the remaining phases, if there are any, and returns the outcome of the whole plan.
-  func finish(_ plan: ChangePlan, after file: FileOutcome) -> Outcome
+  /// Makes the restart that has to come before the file is changed, if the plan has one.
+  func run(before plan: ChangePlan) throws(SafeEditError)
 }

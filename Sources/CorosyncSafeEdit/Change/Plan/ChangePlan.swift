@@ -47,11 +47,8 @@ struct ChangePlan {
   /// The phases in their order; empty if there is nothing to do.
   var phases: [Phase] = []
 
-  /// The problems that don't stop the change, one clause each.
-  var warnings: [String] = []
-
-  /// The names of the nodes that each get the file; empty for a single file, and before the check.
-  var nodes: [String] = []
+  /// What the checks have found so far.
+  var checks = NodeChecks()
 
   /// False if the file has the change and the cluster has loaded it; a restart may still be due.
   var changesFile: Bool { phases.contains { $0 != .restart } }
@@ -62,10 +59,20 @@ struct ChangePlan {
     return nil
   }
 
+  /// Returns the plan with more problems that don't stop it, one clause each.
+  func warning(_ warnings: [String]) -> ChangePlan {
+    var plan = self
+    plan.checks.warnings += warnings
+    return plan
+  }
+
   /// Puts what the checks have found into the ``edit``, which is all that an observer gets.
-  mutating func completeEdit(confirmWithin seconds: Int?) {
-    edit.nodes = nodes
-    edit.warningsOfChecks = warnings.uniqued()
+  mutating func completeEdit(
+    with presentation: PreparedEdit.Presentation?, confirmWithin seconds: Int?
+  ) {
+    edit.checks = checks
+    edit.checks.warnings = checks.warnings.uniqued()
+    edit.presentation = presentation
     edit.secondsToConfirm = seconds
   }
 
@@ -73,12 +80,13 @@ struct ChangePlan {
   func preview(of request: EditRequest, in context: EditContext) throws(SafeEditError)
     -> FileOutcome
   {
-    let warnings = (warnings + edit.delivery.warnings + edit.rebuildWarnings).uniqued()
+    let warnings =
+      (checks.warnings + edit.delivery.warnings + edit.handEdits.rebuildWarnings).uniqued()
     guard linkSteps != nil else {
       let result: EditOutcome.Result = changesFile ? .dryRun : .unchanged
       return .single(EditOutcome(result, edit, state: edit.state, warnings: warnings))
     }
-    let discarded = edit.replacedEdits.filter(\.isDiscarded)
+    let discarded = edit.handEdits.replaced.filter(\.isDiscarded)
       .map { "the edit of \($0.place) would be saved and replaced" }
     var outcome = SeriesOutcome(
       try ChangeSeries.Plan(edit, request, context.options), at: 0, .dryRun, of: context.localNode,
@@ -107,7 +115,7 @@ extension ChangePlan {
     throws(SafeEditError)
   {
     self = try Self.choose(situation, methods, options)
-    warnings = situation.warnings
+    checks.warnings = situation.warnings
     guard isAccepted else {
       var refused = edit
       refused.missingMethod = Self.missingMethod(in: situation, besides: methods, options)
@@ -132,6 +140,7 @@ extension ChangePlan {
       switch situation.work {
       case .nothing: ChangePlan(edit: situation.edit)
       case .reload: ChangePlan(edit: situation.edit, phases: [.reload])
+      case .step: ChangePlan(edit: situation.edit, phases: [.write])
       case .write: try writing(situation, methods, options)
       }
     if let transition = situation.transition { plan.start(with: transition) }
@@ -176,7 +185,7 @@ extension ChangePlan {
     }
     let edit = situation.edit
     let hasRunningCluster = edit.state != nil
-    guard hasRunningCluster else { return [] }
+    guard hasRunningCluster, situation.work != .step else { return [] }
     if options.perChange.role.isPreview { return [.steps] }
     // `/etc/pve` can't be written while all nodes are stopped.
     if edit.live.document.isOfProxmox == true, edit.plan.needsFullStop { return [.steps] }

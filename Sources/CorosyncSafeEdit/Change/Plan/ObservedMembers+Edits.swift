@@ -26,8 +26,8 @@ extension ObservedMembers {
       let saved = savedEdits(transition.replaced.filter(\.isDiscarded))
       return .single(
         EditOutcome(
-          .verified, edit, version: file.configVersion, nodes: plan.nodes, state: state,
-          warnings: plan.warnings + edit.rebuildWarnings + saved))
+          .verified, edit, version: file.configVersion, nodes: plan.checks.nodes, state: state,
+          warnings: plan.checks.warnings + edit.handEdits.rebuildWarnings + saved))
     case .replaced(let file, _):
       let outcome = write(edit, over: file)
       return outcome.adding(

@@ -11,30 +11,33 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
   /// The writer of the files through which the change reaches the nodes.
   let change: SingleChange
   private(set) var situation: Situation
-  private var attempt: ChangeAttempt
+  private let attempt: ChangeAttempt
   private let preflight: WritePreflight
 
   /// The files that the plan replaces; nil before the check, and if it replaces none.
   private(set) var files: (any FilesToChange)?
 
   /// Reads the situation.
-  init(
+  static func observe(
     for request: EditRequest, allowing methods: ChangeMethods, _ attempt: ChangeAttempt,
     _ context: EditContext
-  ) throws(SafeEditError) {
-    preflight = WritePreflight(waitingFor: context)
+  ) throws(SafeEditError) -> ObservedMembers {
+    let preflight = WritePreflight.awaitingFile(in: context)
     let reader = SituationReader(
       context: context.waiving(request.waivedChecks), request: request, methods: methods)
-    self.methods = methods
-    self.attempt = attempt
-    self.attempt.scope = reader.scope(for: attempt.scope)
-    (situation, change) = try reader.read(self.attempt.scope)
-    // The context of `change` may plan from the running file, and then must not be used to write.
-    self.context = context.with(change.perChange)
-    if situation.work != .nothing, !role.isPreview {
+    var attempt = attempt
+    attempt.scope = reader.scope(for: attempt.scope)
+    let (situation, change) =
+      try attempt.origin == .step ? reader.readStep() : reader.read(attempt.scope)
+    let beginsWork = situation.work == .write || situation.work == .reload
+    if beginsWork, !context.perChange.role.isPreview {
       try change.context.nameLookupCheck
         .refuseUnansweredNames(of: situation.edit.live, keptIn: situation.edit.candidate)
     }
+    // The context of `change` may plan from the running file, and then must not be used to write.
+    return ObservedMembers(
+      context: context.with(change.perChange), methods: methods, change: change,
+      situation: situation, attempt: attempt, preflight: preflight)
   }
 
   // MARK: Checking
@@ -44,19 +47,16 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
   /// Returns nil if the members turn out to have different files, so that the situation has to be
   /// read again from all of them.
   mutating func check(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan? {
-    var plan = draft
-    plan.warnings += change.warningsOfCopies
+    var plan = draft.warning(change.warningsOfCopies)
     if role.isPreview || !plan.changesFile { return plan }
     if plan.phases.contains(.stopAll) {
       // Daemons that are stopped for a change don't reload it.
-      plan.warnings += try checkNameLookups(for: plan, loading: [])
-      return plan
+      return plan.warning(try checkNameLookups(for: plan, loading: []))
     }
     if plan.phases.contains(.reload) {
       let check = try reloader.check()
-      plan.warnings += check?.warningsOfChecks ?? []
       plan.edit.pendingKeys = check?.pendingKeys
-      return plan
+      return plan.warning(check?.checks.warnings ?? [])
     }
 
     let files = try change.reachFiles(
@@ -68,16 +68,27 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
       let haveSameFiles = try refine(&plan, with: files)
       guard haveSameFiles else { return nil }
       guard plan.changesFile else { return plan }
-      if attempt.announces { files.announce(plan.edit) }
+      if attempt.announcesNodes { files.announce(plan.edit) }
     }
-    plan.nodes = files.nodes
-    let contents = plan.edit.intermediateContents.map(configuration) + [plan.edit.candidate]
-    // This comes first, because slow lookups also hold up the nodes' own checks.
-    var warnings = try checkNameLookups(for: plan, loading: contents)
-    warnings += try change.check(&plan.edit, on: files)
-    warnings += QuorumDip.warnings(through: [plan.edit.live] + contents, in: plan.edit.state)
-    plan.warnings += warnings
+    plan.edit.delivery = change.delivery(of: plan.edit)
+    plan.checks = try check(plan, on: files)
     return plan
+  }
+
+  /// Returns what the nodes have found, after the warnings that the plan has already.
+  private func check(_ plan: ChangePlan, on files: any FilesToChange) throws(SafeEditError)
+    -> NodeChecks
+  {
+    let edit = plan.edit
+    // The lookups and the quorum on the way were judged for the whole series.
+    if situation.work == .step { return try change.check(edit, on: files) }
+    let contents = edit.intermediateContents.map(configuration) + [edit.candidate]
+    // This comes first, because slow lookups also hold up the nodes' own checks.
+    let ofLookups = try checkNameLookups(for: plan, loading: contents)
+    var checks = try change.check(edit, on: files)
+    let ofQuorum = QuorumDip.warnings(through: [edit.live] + contents, in: edit.state)
+    checks.warnings = plan.checks.warnings + ofLookups + checks.warnings + ofQuorum
+    return checks
   }
 
   /// Throws if a member can't safely reload the contents of a plan; returns warnings.
@@ -104,7 +115,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
       situation.work = .nothing
     }
     plan = try ChangePlan(for: situation, allowing: methods, context.planOptions)
-    plan.warnings += change.warningsOfCopies
+      .warning(change.warningsOfCopies)
     return true
   }
 
@@ -117,7 +128,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     case (.reload, _, _): .single(try reload(plan.edit))
     case (.write, _, let files?):
       try change.write(plan.edit, to: files, situation.request)
-        .map { .single(change.finish($0.adding(plan.warnings))) }
+        .map { .single(change.finish($0.adding(plan.checks.warnings))) }
     case (.series(let kind), _, let files?): try runSeries(of: plan, kind, on: files)
     // The plan is empty, or has only phases that a job carries out later.
     default: try plan.preview(of: situation.request, in: context)
@@ -132,7 +143,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     do {
       let outcome = try ChangeInSteps(context: context)
         .run(plan.edit, kind, situation.request)
-      switch outcome.adding(plan.warnings) {
+      switch outcome.adding(plan.checks.warnings) {
       case .single(let whole): return .single(change.finish(whole))
       case .series(var series):
         series.checkedEdit = plan.edit

@@ -40,7 +40,7 @@ struct SituationReader: UsesEditContext {
     // about.
     if scope == .thisNode, obstacle?.isDifferentCopy == true { return try read(.allMembers) }
 
-    let change = try SingleChange(context: context, obstacle: obstacle)
+    let change = try SingleChange.choosingFiles(in: context, despite: obstacle)
     // An error is held back, because even a refusal can be a sign that the members run another
     // file.
     let result = Result { () throws(SafeEditError) in try readFile(for: change) }
@@ -52,6 +52,15 @@ struct SituationReader: UsesEditContext {
       }
     }
     return (situation, change)
+  }
+
+  /// Reads the situation of a step, which starts from the file that the step before has written.
+  func readStep() throws(SafeEditError) -> Reading {
+    let obstacle = try SingleChange.obstacle(in: context)
+    let change = try SingleChange.choosingFiles(in: context, despite: obstacle)
+    let edit = try change.prepare(request)
+    let work: Situation.Work = edit.isUnchanged ? .nothing : .step
+    return (Situation(request: request, edit: edit, work: work), change)
   }
 
   /// True if the other members may run another file than this node, and have to be asked.
@@ -131,7 +140,8 @@ extension SituationReader {
     } else {
       situation = try self.situation(of: transition)
     }
-    return (situation, try SingleChange(context: planning.context))
+    let obstacle = try SingleChange.obstacle(in: planning.context)
+    return (situation, try SingleChange.choosingFiles(in: planning.context, despite: obstacle))
   }
 
   /// Returns a preparation that starts from the running file, and not from the file on disk.
@@ -167,9 +177,9 @@ extension SituationReader {
       throw UnloadedEditAdvisor(context: context, running: running)
         .refusal(of: edit, for: transition.obstacles, ifForced: effectOfForce(besides: running))
     }
-    edit.replacedEdits = transition.replaced
-    edit.rebuildWarnings = running.reconstruction?.warnings ?? []
-    if let warningOfCompletion { edit.rebuildWarnings.append(warningOfCompletion) }
+    var rebuildWarnings = running.reconstruction?.warnings ?? []
+    if let warningOfCompletion { rebuildWarnings.append(warningOfCompletion) }
+    edit.handEdits = HandEdits(replaced: transition.replaced, rebuildWarnings: rebuildWarnings)
     return Situation(request: transition.request, edit: edit, transition: transition)
   }
 

@@ -38,21 +38,9 @@ struct UnattendedChange: UsesEditContext {
   func write(_ request: EditRequest, scope: ChangeAttempt.Scope = .thisNode) throws(SafeEditError)
     -> FileOutcome
   {
-    try ChangePipeline(context: context, request: request, methods: methods)
-      .run(from: ChangeAttempt(scope: scope), under: self)
+    try ChangePipeline(context: context, request: request, origin: .agreedWork, methods: methods)
+      .run(lookingAt: scope).file
   }
-}
-
-/// The work as a whole was reviewed, nobody is asked, and nothing follows the change of the file.
-extension UnattendedChange: PlanSupervisor {
-  func review(_ plan: ChangePlan) -> ShownPlan? { nil }
-  func complete(_ plan: inout ChangePlan, with review: ShownPlan?) {}
-  func checkMembers(for plan: ChangePlan) -> [String] { [] }
-  func check(_ plan: inout ChangePlan) -> FileOutcome? { nil }
-  func showWithoutAsking(_ plan: ChangePlan) {}
-  func ask(about plan: ChangePlan) -> FileOutcome? { nil }
-  func begin(_ plan: ChangePlan) -> FileOutcome? { nil }
-  func finish(_ plan: ChangePlan, after file: FileOutcome) -> FileOutcome { file }
 }
 
 extension SafeEditor {

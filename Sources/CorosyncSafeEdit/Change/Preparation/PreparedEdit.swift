@@ -39,71 +39,54 @@ public struct PreparedEdit: Sendable {
   /// The objections to the change that were not overridden.
   public internal(set) var objections: Objections
 
-  /// The steps that the change takes; empty if it takes one reload.
-  package internal(set) var steps: [Migration.Step] = []
+  // MARK: What observing has found
 
-  /// True if the ``steps`` are those that ``ChangeMethods/steps`` allows.
-  package var takesLinkSteps: Bool { !steps.isEmpty && plan.isImpossibleInOneReload }
-
-  /// The way in which the content reaches the nodes.
-  package internal(set) var delivery = Delivery.oneFile
-
-  /// True if ``ShortTimers`` are in effect while the change is made.
-  package internal(set) var usesShortTimers = false
-
-  /// The effects of the restart that will follow the change, one clause each; empty if none will.
-  public var restartNotes: [String] { restart?.restartNotes ?? [] }
-
-  /// The plan of the restart that is a part of the change or follows it; nil if there is none.
-  package internal(set) var restart: ShownPlan?
-
-  /// True if corosync-qdevice restarts with the new timeout before the change is written.
-  var restartsDeviceFirst = false
-
-  /// The daemons that a repair stops and starts to bring renumbered nodes back.
-  package internal(set) var daemonsOfRejoin: [DaemonEffect] = []
-
-  /// The keys that the daemons will use only after a restart; nil if they were not asked.
-  package internal(set) var pendingKeys: PendingKeys?
-
-  /// The names of the nodes that each get the file; empty for a single file, and before the check.
-  package internal(set) var nodes: [String] = []
-
-  /// The seconds in which the user has to confirm the change; nil if it needs no confirmation.
-  package internal(set) var secondsToConfirm: Int?
-
-  /// The edits on disk that the change saves and replaces before it begins.
-  package internal(set) var replacedEdits: [UnloadedEdit] = []
-
-  /// The edits on disk for which the change is refused.
-  package internal(set) var obstacles: [UnloadedEdit] = []
-
-  /// What the user must know if ``live`` was rebuilt from a damaged map; empty otherwise.
-  package internal(set) var rebuildWarnings: [String] = []
-
-  /// The warnings of the nodes' checks, one clause each; empty before they were asked.
-  package internal(set) var warningsOfChecks: [String] = []
-
-  /// The links that the change sets up, as the nodes see them; empty before they were asked.
-  package internal(set) var newLinks: [LinkReport] = []
-
-  /// The warnings, notes and tasks of the ``ChangeReview``; nil if the change was not reviewed.
-  var review: ShownPlan?
-
-  /// The plan of the job that makes this change; nil unless an observer is asked about a job.
-  var planOfJob: ShownPlan?
+  /// The edits on disk that the cluster has not loaded.
+  package internal(set) var handEdits = HandEdits()
 
   /// True if corosync is stopped on this node and will start with the file, so that nothing reloads.
   var isForNextStart = false
 
-  /// The programs that run on top of corosync; nil if no plan is shown for a running cluster.
-  var workloads: Workloads?
+  // MARK: What the plan has chosen
 
-  /// True if the user has supplied or restores a file, and not only named what to change in it.
-  var isOfWholeFile = false
+  /// The steps that the change takes; empty if it takes one reload.
+  package internal(set) var steps: [Migration.Step] = []
+
+  /// True if ``ShortTimers`` are in effect while the change is made.
+  package internal(set) var usesShortTimers = false
+
+  /// The way in which the content reaches the nodes.
+  package internal(set) var delivery = Delivery.oneFile
 
   /// The method with which a refused change would be accepted; nil if none helps.
   package internal(set) var missingMethod: ChangeMethods?
+
+  /// The seconds in which the user has to confirm the change; nil if it needs no confirmation.
+  var secondsToConfirm: Int?
+
+  // MARK: What the checks have found
+
+  /// The answers of the nodes; empty before they were asked.
+  package internal(set) var checks = NodeChecks()
+
+  /// The keys that the daemons will use only after a restart; nil if they were not asked.
+  package internal(set) var pendingKeys: PendingKeys?
+
+  package internal(set) var restarts = Restarts()
+
+  /// Nil if no plan is shown for the change.
+  var presentation: Presentation?
+
+  /// The plan of the job that makes this change; nil unless an observer is asked about a job.
+  var planOfJob: ShownPlan?
+
+  // MARK: What follows from that
+
+  /// True if the ``steps`` are those that ``ChangeMethods/steps`` allows.
+  package var takesLinkSteps: Bool { !steps.isEmpty && plan.isImpossibleInOneReload }
+
+  /// The effects of the restart that will follow the change, one clause each; empty if none will.
+  public var restartNotes: [String] { restarts.shown?.restartNotes ?? [] }
 
   /// True if the change gives a cluster with several members another encryption.
   var changesEncryptionOfMembers: Bool {
@@ -157,7 +140,7 @@ public struct PreparedEdit: Sendable {
   /// Other objections may no longer apply after the edits are dealt with.
   func obstructed(by edits: [UnloadedEdit]) -> PreparedEdit {
     var edit = self
-    edit.obstacles = edits
+    edit.handEdits.obstacles = edits
     edit.preflight += edits.map(\.finding)
     edit.objections = Objections(findings: [], hazards: [], preflight: edits.map(\.finding))
     return edit

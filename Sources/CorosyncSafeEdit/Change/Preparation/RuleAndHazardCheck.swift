@@ -79,7 +79,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   func check(_ edit: PreparedEdit, endingWith last: Configuration) -> PreparedEdit {
     var whole = check(last, over: edit.live, edit.snapshot, edit.state, addedLine: edit.addedLine)
     whole.delivery = edit.delivery
-    whole.newLinks = edit.newLinks
+    whole.checks = edit.checks
     whole.pendingKeys = edit.pendingKeys
     return whole
   }

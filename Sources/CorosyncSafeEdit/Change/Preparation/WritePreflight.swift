@@ -9,9 +9,9 @@ struct WritePreflight {
   private let isPmxcfsStuck: Bool
 
   /// Waits until this node's file is up to date, so an attempt calls this before it reads the file.
-  init(waitingFor context: EditContext) {
-    leavesOthers = context.options.leavesOthers
-    isPmxcfsStuck = !context.awaitOwnPmxcfs()
+  static func awaitingFile(in context: EditContext) -> WritePreflight {
+    WritePreflight(
+      leavesOthers: context.options.leavesOthers, isPmxcfsStuck: !context.awaitOwnPmxcfs())
   }
 
   /// Throws if the change must not be written now.

@@ -23,8 +23,8 @@ struct EditRemarks {
       plan.notes.append("config_version will be added, to verify which file each node runs")
     }
     if let warning = edit.plan.quorum.warning, !edit.isForNextStart { plan.warn([warning]) }
-    plan.warn(edit.rebuildWarnings + edit.delivery.warnings)
-    plan.warnings += edit.warningsOfChecks.map { message in
+    plan.warn(edit.handEdits.rebuildWarnings + edit.delivery.warnings)
+    plan.warnings += edit.checks.warnings.map { message in
       let range = isOwnText ? edit.place(ofWarning: message) : nil
       return ShownPlan.Warning(message, at: range.map(findingText.place))
     }
@@ -32,7 +32,7 @@ struct EditRemarks {
   }
 
   private func addReplacedEdits(to plan: inout ShownPlan) {
-    for replaced in edit.replacedEdits {
+    for replaced in edit.handEdits.replaced {
       guard replaced.isDiscarded else {
         plan.notes.append("\(replaced.summary); this change includes it")
         continue
@@ -69,7 +69,7 @@ struct EditRemarks {
       if edit.isForNextStart, !hazard.concernsStart { continue }
       if hazard.isRemovedBySteps, edit.takesLinkSteps { continue }
       if hazard.remedy != nil, edit.delivery.stopsAllNodes { continue }
-      if hazard.remedy == .deviceRestart, edit.restart != nil { continue }
+      if hazard.remedy == .deviceRestart, edit.restarts.shown != nil { continue }
       let remedy = hazard.id == .votesJump && !edit.steps.isEmpty ? "; steps avoid that" : ""
       let message = "\(hazard.message)\(remedy) [\(hazard.id)]"
       if hazard.kind == .notice, !hazard.isWarning {

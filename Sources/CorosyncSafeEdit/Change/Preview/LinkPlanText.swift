@@ -49,7 +49,8 @@ struct LinkPlanText {
     let protocolName = file.usesSCTP(on: link) ? "SCTP" : "UDP"
     let heading = "\(verb) link \(link) (\(protocolName) port \(file.port(of: link)))"
     let rows = inOrderOfNodelist(rows)
-    guard let report = edit.newLinks.first(where: { $0.number == link && !$0.isTemporary }) else {
+    guard let report = edit.checks.newLinks.first(where: { $0.number == link && !$0.isTemporary })
+    else {
       return [heading]
         + TextTable(rows: rows.map { ["", escaped($0.node), $0.address] }).unwrappedLines
     }
@@ -133,6 +134,6 @@ struct LinkPlanText {
 extension PreparedEdit {
   /// Those of the new links whose numbers only the new file has.
   var addedLinks: [LinkReport] {
-    newLinks.filter { !$0.isTemporary && !live.links.contains($0.number) }
+    checks.newLinks.filter { !$0.isTemporary && !live.links.contains($0.number) }
   }
 }

@@ -32,17 +32,17 @@ package struct PlanComposer: Sendable {
     if let state = edit.state, !edit.delivery.stopsAllNodes {
       plan.daemons = SystemService.corosync.effects(.reload, on: members(of: edit, in: state))
     }
-    plan.daemons += edit.daemonsOfRejoin
+    plan.daemons += edit.checks.daemonsOfRejoin
     plan.effects += startOfDevice(after: edit) + rollback(of: edit)
     let isForRunningCluster = edit.state != nil
-    let includesRestart = edit.restart != nil
+    let includesRestart = edit.restarts.shown != nil
     if !isForRunningCluster {
       plan.afterwards = tasksToRestart(after: edit)
     } else if !includesRestart {
       plan.pendingRestarts = pendingRestarts(after: edit)
     }
-    plan = plan.adding(edit.review ?? ShownPlan()).adding(additions)
-    return plan.adding(edit.restart ?? ShownPlan()).noting(edit.workloads)
+    plan = plan.adding(edit.presentation?.review ?? ShownPlan()).adding(additions)
+    return plan.adding(edit.restarts.shown ?? ShownPlan()).noting(edit.presentation?.workloads)
   }
 
   /// Returns the plan of a job, with that of its change of the file if it has one.
@@ -68,7 +68,8 @@ package struct PlanComposer: Sendable {
     plan.heading = heading(of: edit)
     plan.changes = list.lines.isEmpty ? ["no setting changes"] : list.lines
     let changesOnlyFile = edit.state == nil
-    if showsLines || edit.isOfWholeFile || list.isIncomplete || changesOnlyFile {
+    let isOfWholeFile = edit.presentation?.isOfWholeFile ?? false
+    if showsLines || isOfWholeFile || list.isIncomplete || changesOnlyFile {
       plan.differences = [difference(of: edit)].compactMap(\.self)
     }
     plan.effects = list.effects
@@ -89,12 +90,13 @@ package struct PlanComposer: Sendable {
   }
 
   private func heading(of edit: PreparedEdit) -> String {
-    let isOfAllNodes = !edit.nodes.isEmpty
+    let isOfAllNodes = !edit.checks.nodes.isEmpty
     if isOfAllNodes {
       // The nodes are listed by nodeid, unless the new file lacks one of them.
-      let byNodeID = edit.candidate.labels(of: edit.candidate.nodeIDs).filter(edit.nodes.contains)
-      let areAllInNewFile = byNodeID.count == edit.nodes.count
-      return ShownPlan.heading(on: areAllInNewFile ? byNodeID : edit.nodes)
+      let byNodeID = edit.candidate.labels(of: edit.candidate.nodeIDs).filter(
+        edit.checks.nodes.contains)
+      let areAllInNewFile = byNodeID.count == edit.checks.nodes.count
+      return ShownPlan.heading(on: areAllInNewFile ? byNodeID : edit.checks.nodes)
     }
     let reachesAllMembers = onlyReloads || edit.delivery != .oneFile
     guard let state = edit.state, reachesAllMembers else {

@@ -42,13 +42,6 @@ extension ChangeReview {
   }
 }
 
-extension SafeEditor {
-  /// Returns the tasks that an earlier program's change leaves; empty unless it has succeeded.
-  package func tasksLeft(afterFinishing outcome: FileOutcome) -> [ShownPlan.Tasks] {
-    outcome.finishedChange.map(tasks(afterChanging:to:)) ?? []
-  }
-}
-
 extension ReadsLocalNode {
   /// Returns the tasks after a change that has begun earlier.
   func tasks(afterChanging old: Configuration, to new: Configuration) -> [ShownPlan.Tasks] {

@@ -53,7 +53,7 @@ struct RunningFileFinder: UsesEditContext {
     var previous: (files: MemberFiles, members: [ClusterState.Member])?
     // The file that most members ran in the previous reading; its nodelist says how to reach them.
     var running: Configuration?
-    for _ in 1...SingleChange.tries {
+    for _ in 1...ChangeAttempt.limit {
       guard let here = try lookHere() else { return (nil, []) }
       let nodelist = running ?? ownContent(here)?.file ?? here.keys.configuration
       guard let files = try read(besides: here, membersIn: nodelist) else { return (nil, []) }
@@ -68,7 +68,7 @@ struct RunningFileFinder: UsesEditContext {
       previous = (files, here.state.joined)
       running = contents(of: members, files.candidates).winner(among: members.count)?.content.file
     }
-    throw .outrun(tries: SingleChange.tries)
+    throw .outrun(tries: ChangeAttempt.limit)
   }
 
   /// Returns what this node's daemon runs, without asking other nodes; nil if that is unknown.
@@ -272,5 +272,15 @@ extension SafeEditError {
   var warningOfUnknownEdits: String {
     "could not check the file for unloaded edits, which may split the cluster: "
       + reasons.map(\.description).joined(separator: "; ")
+  }
+}
+
+extension UsesEditContext {
+  /// A finder that neither finishes open changes nor reports progress.
+  var silentFinder: RunningFileFinder {
+    var options = options
+    options.isDryRun = true
+    return RunningFileFinder(
+      context: context.with(options: options, observer: SilentObserver()))
   }
 }

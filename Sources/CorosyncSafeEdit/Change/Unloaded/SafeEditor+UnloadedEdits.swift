@@ -30,14 +30,6 @@ extension SafeEditor {
     return (incomplete.draft.document.bytes, incomplete.problem)
   }
 
-  /// A finder that neither finishes open changes nor reports progress.
-  var silentFinder: RunningFileFinder {
-    var options = options
-    options.isDryRun = true
-    return RunningFileFinder(
-      context: context.with(options: options, observer: SilentObserver()))
-  }
-
   private func hasUnfinishedWork() throws(SafeEditError) -> Bool {
     if try !rethrowing(store.openEntries()).isEmpty { return true }
     return try unfinishedJob() != nil

@@ -16,16 +16,6 @@ extension SafeEditor {
       at: nodes.map { reach.destination(of: $0, expecting: identity($0)) }, from: local,
       state: store.journal.directory.path)
   }
-
-  /// True if a content would take this machine to another cluster, with a configuration of
-  /// Pacemaker that is not from there.
-  package func joinsWithPacemaker(by bytes: [UInt8]) throws(SafeEditError) -> Bool {
-    guard cluster == nil, LocalDaemonProcess.startsWith(store.file), PacemakerFacts.here() != nil
-    else {
-      return false
-    }
-    return try !liveConfiguration().isOfSameCluster(as: configuration(bytes))
-  }
 }
 
 extension MachineTask {

@@ -40,7 +40,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     var plan = draft
     guard case .rejoin(let outsiders) = plan.phases.last else { return plan }
     let findings = try checkLinks(of: plan.edit.candidate)
-    plan.edit.newLinks = findings.links
+    plan.checks.newLinks = findings.links
     // In a cold start all nodes restart, so no member makes a change.
     let isColdStart = outsiders == nodes
     if isColdStart { move.member = nil }
@@ -67,8 +67,8 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     plan.edit.delivery =
       isColdStart
       ? .coldStart(effects: effects, steps: steps) : .rejoin(effects: effects, steps: steps)
-    plan.edit.daemonsOfRejoin = repair.plan.daemons
-    plan.nodes = nodes
+    plan.checks.daemonsOfRejoin = repair.plan.daemons
+    plan.checks.nodes = nodes
     return plan
   }
 

@@ -34,7 +34,7 @@ extension RestartDeviceJob {
   {
     let wanted = if let edit { edit.candidate } else { try context.cluster().live }
     var outdated = try context.outdatedDevices(on: context.members, besides: wanted)
-    if edit?.restartsDeviceFirst == true { outdated.removeAll { $0.keys == ["timeout"] } }
+    if edit?.restarts.beginWithDevice == true { outdated.removeAll { $0.keys == ["timeout"] } }
     if outdated.isEmpty { return nil }
     try check(wanted, context)
     let names = outdated.map(\.machine.name)

@@ -150,7 +150,7 @@ struct RestartPlanner {
     else { return [] }
     guard missing.isEmpty else { throw .objected(missing.map { Objection(unreachable: $0) }) }
     let findings = try preflight.run(on: group)
-    edit.newLinks = findings.links
+    edit.checks.newLinks = findings.links
     return findings.warnings
   }
 

@@ -8,7 +8,7 @@ extension PreparedEdit {
   /// follows from the two files.
   func question(about typedAction: String?) -> String {
     let action = typedAction ?? action
-    guard let daemons = restart?.restartedDaemons else { return "\(action)?" }
+    guard let daemons = restarts.shown?.restartedDaemons else { return "\(action)?" }
     let consequence = delivery.stopsAllNodes ? "stop all nodes for it" : "restart \(daemons)"
     return "\(action), and \(consequence)?"
   }
