@@ -23,8 +23,7 @@ extension NodeAgent {
     let open = try staged?.held.entry ?? editor.openEntries().first(where: \.isOfAllNodes)
     if let open {
       let state = try cluster.state(within: .seconds(2))
-      let hasBegun = open.stage == .prepared
-      if hasBegun || !open.wasLoaded(by: state) { return RollbackHarm() }
+      guard open.canHoldRollback(in: state) else { return RollbackHarm() }
       return try editor.rollbackJudge(of: open).harm(in: state)
     }
     guard let series = try editor.openSeries().first else { return RollbackHarm() }

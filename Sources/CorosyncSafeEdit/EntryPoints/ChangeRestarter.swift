@@ -8,8 +8,9 @@ final class ChangeRestarter: RestartPhases {
 
   private var runner: JobRunner
 
-  /// The job with which the plan that was checked last begins: a stop of all nodes, or a restart of
-  /// corosync-qdevice. Other restarts can be prepared only after the phases before them.
+  /// The stop of all nodes, or the restart of corosync-qdevice, with which the checked plan begins.
+  ///
+  /// Other restarts can be prepared only after the phases before them.
   private var firstJob: PreparedJob?
 
   /// The refused or failed restart that has ended the change before the file was written.

@@ -30,8 +30,7 @@ final class RollbackHold: ReadsLocalNode {
 
   /// Records if the rollback is held in a state of the cluster; returns true if it is.
   func update(_ rule: GuardRule, in state: ClusterState) -> Bool {
-    // At the stage `prepared`, the user or the command has decided on the rollback.
-    let mayHold = rule.mayHoldRollback && entry.stage != .prepared && entry.wasLoaded(by: state)
+    let mayHold = rule.mayHoldRollback && entry.canHoldRollback(in: state)
     let reasons = mayHold ? reasons(in: state) : []
     // A record that can't be written is tried again in the next round, and the hold does not need it.
     if reasons.isEmpty {
@@ -91,10 +90,16 @@ final class RollbackHold: ReadsLocalNode {
 }
 
 extension JournalEntry {
+  /// False if the rollback has to go on, whatever it costs.
+  func canHoldRollback(in state: ClusterState) -> Bool {
+    // At the stage `prepared`, the user or the command has decided on the rollback.
+    stage != .prepared && wasLoaded(by: state)
+  }
+
   /// True if all nodes of the change are known to have loaded its new content, even offline ones.
   ///
   /// A node that has not could never rejoin, and so never end a hold.
-  func wasLoaded(by state: ClusterState) -> Bool {
+  private func wasLoaded(by state: ClusterState) -> Bool {
     if hasWaitedForConfirmation { return true }
     let loaded = state.members.filter { $0.configVersion.flatMap(content(withVersion:)) == .new }
     return nodes.isSubset(of: loaded.map(\.id))
