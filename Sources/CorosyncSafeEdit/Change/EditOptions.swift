@@ -13,6 +13,8 @@ public struct EditOptions: Sendable {
   public var isLoaded = true
 
   /// True to run all checks, on all nodes, and write nothing.
+  ///
+  /// The editor's `recover`, `resume`, `decide` and `leaveToOthers` have no dry run, and throw.
   public var isDryRun = false
 
   /// The timeout for acquiring a lock, and for another process to finish its change.

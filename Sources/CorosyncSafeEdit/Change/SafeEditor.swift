@@ -69,7 +69,8 @@ extension SafeEditor {
   /// Makes all members load their current files, and waits until the cluster runs them.
   ///
   /// This is for files that were written in another way, for example node by node. There is no
-  /// rollback, because the previous content is not known.
+  /// rollback, because the previous content is not known. A dry run makes only the checks, and says
+  /// so in ``ReloadOutcome/reasons``.
   ///
   /// - Returns: The result; nil if no running daemon uses the file.
   /// - Throws: ``SafeEditError/refused(_:)`` if the daemons could not load the file or if a check
@@ -98,6 +99,7 @@ extension SafeEditor {
   /// If `isKeeping` is true, a change that can't be completed now is closed, and the file stays as
   /// it is.
   public func recover(isKeeping: Bool = false) throws(SafeEditError) -> [Recovery] {
+    try refuseDryRun(of: "recover")
     context.awaitOwnPmxcfs()
     // The recovery reports a journal that can't be read.
     if let open = try? openEntries().first { try requireConsent(to: "finish change \(open.id)") }
@@ -109,6 +111,7 @@ extension SafeEditor {
   ///
   /// Throws ``SafeEditError/store(_:)``.
   public func leaveToOthers() throws(SafeEditError) {
+    try refuseDryRun(of: "leaveToOthers")
     try ChangeRecovery(context: context).leaveToOthers()
   }
 
@@ -135,6 +138,7 @@ extension SafeEditor {
   public func resume(
     _ series: ChangeSeries, _ direction: SeriesDirection
   ) throws(SafeEditError) -> SeriesOutcome {
+    try refuseDryRun(of: "resume")
     context.awaitOwnPmxcfs()
     return try ChangeInSteps(context: context).resume(series, direction)
   }
@@ -175,6 +179,7 @@ extension SafeEditor {
   ///   reason says what becomes of the change. ``SafeEditError/objected(_:)`` if a rollback would
   ///   cost quorum or a member now; ``EditOptions/forced`` overrides that.
   public func decide(_ decision: UserDecision) throws(SafeEditError) -> JournalEntry? {
+    try refuseDryRun(of: "decide")
     try refuseDuringJob()
     if let waiting = try unconfirmedEntry() {
       let verb =
@@ -186,6 +191,12 @@ extension SafeEditor {
       try requireConsent(to: "\(verb) change \(waiting.id)")
     }
     return try context.decisionSender.decide(decision)
+  }
+
+  /// Keeps a call whose result can't describe a dry run from doing its work in one.
+  private func refuseDryRun(of call: String) throws(SafeEditError) {
+    guard options.isDryRun else { return }
+    throw .impossible("\(call) has no dry run", instead: "call it without isDryRun")
   }
 
   /// Throws if the observer says no to ending a change; our commands have no question for that.

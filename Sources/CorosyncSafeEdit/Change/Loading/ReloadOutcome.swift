@@ -17,3 +17,13 @@ public struct ReloadOutcome: Sendable {
   /// The keys that the daemons will use only after a restart.
   package let pendingKeys: PendingKeys
 }
+
+extension ReloadOutcome {
+  /// Creates the outcome for a checked reload; `warnings` follow those of the checks.
+  init(of edit: PreparedEdit, reasons: [String], state: ClusterState?, warnings: [String] = []) {
+    self.init(
+      configuration: edit.candidate, reasons: reasons, state: state,
+      warnings: edit.checks.warnings + warnings,
+      pendingKeys: edit.pendingKeys ?? PendingKeys(of: edit))
+  }
+}

@@ -11,6 +11,9 @@ struct ReloadWithoutChange: UsesEditContext {
   func run(showingPlan: Bool) throws(SafeEditError) -> ReloadOutcome? {
     guard let cluster, let edit = try check() else { return nil }
     if showingPlan { try present(reviewed(edit)) }
+    if options.isDryRun {
+      return ReloadOutcome(of: edit, reasons: ["a dry run makes no reload"], state: edit.state)
+    }
     let needsRestart = edit.plan.restart != nil
     let warningsOfRecord = needsRestart ? try recordSettingsInUse(in: edit.state) : []
     // Rehearsals stay off the ports of new links until this function returns.
@@ -19,15 +22,14 @@ struct ReloadWithoutChange: UsesEditContext {
     let result = context.loader(cluster: cluster)
       .loadAndVerify(edit.candidate, over: edit.live, before: edit.state)
     return ReloadOutcome(
-      configuration: edit.candidate, reasons: result.reasons + result.warnings, state: result.state,
-      warnings: edit.checks.warnings + warningsOfRecord,
-      pendingKeys: edit.pendingKeys ?? PendingKeys(of: edit))
+      of: edit, reasons: result.reasons + result.warnings, state: result.state,
+      warnings: warningsOfRecord)
   }
 
   /// Shows the plan of the `reload` command, which has no question; any other observer may decline.
   private func present(_ edit: PreparedEdit) throws(SafeEditError) {
     if let plans = observer.ofPlans { return plans.show(edit) }
-    guard observer.confirm(edit) else { throw .declined(edit) }
+    guard options.isDryRun || observer.confirm(edit) else { throw .declined(edit) }
   }
 
   /// Returns the result of ``check()`` with what its plan needs; a review never refuses a reload.

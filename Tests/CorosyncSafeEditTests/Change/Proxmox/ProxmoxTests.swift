@@ -76,6 +76,27 @@ import Testing
     #expect(try bench.setToken(6000).result == .verified)
   }
 
+  @Test func aDryRunReloadsNothing() throws {
+    var bench = try TwinBench(onPmxcfs: true)
+    try pmxcfs(bench).change { $0.reloads = false }
+    try bench.overwrite(TwinBench.content(token: 5000, version: 8))
+    bench.options.isDryRun = true
+    #expect(try bench.editor().reload()?.reasons == ["a dry run makes no reload"])
+    #expect(bench.cluster.reloads.isEmpty)
+  }
+
+  @Test func aDryRunFinishesNoChange() throws {
+    var bench = try TwinBench(onPmxcfs: true)
+    try die(bench)
+    let stages = try bench.stages()
+    bench.options.isDryRun = true
+    let editor = try bench.editor()
+    #expect(throws: SafeEditError.self) { try editor.recover() }
+    #expect(throws: SafeEditError.self) { try editor.decide(.back) }
+    #expect(throws: SafeEditError.self) { try editor.leaveToOthers() }
+    #expect(try bench.stages() == stages)
+  }
+
   /// Leaves a change unfinished, like a program that died right after it wrote the file.
   private func die(_ bench: TwinBench) throws {
     let store = try bench.store()
