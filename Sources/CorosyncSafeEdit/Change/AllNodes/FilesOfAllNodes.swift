@@ -100,7 +100,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     // The contents of the steps are checked here first, or every node would repeat the objections.
     try IntermediateFileCheck(check: context.contentCheck).refuse(edit, asksMachine: false)
     try checkOnEachNode(edit)
-    let links = try LinkPreflight(of: edit, context)?.run(on: group)
+    let links = try LinkPreflight(of: edit, context)?.run(on: .members(group))
     return NodeChecks(nodes: nodes, warnings: links?.warnings ?? [], newLinks: links?.links ?? [])
   }
 

@@ -20,69 +20,49 @@ struct KnetMTUCheck {
   private let configuration: Configuration
 
   /// Returns nil if neither the size nor the paths are new, or if the user overrides the check.
-  init?(of edit: PreparedEdit, _ options: EditOptions, _ perChange: PerChangeOptions) {
-    guard !perChange.forced.contains(.knetMTUTooHigh), let state = edit.state,
-      let size = edit.candidate.knetMTU
-    else { return nil }
+  init?(
+    from live: Configuration, to candidate: Configuration, in state: ClusterState,
+    resolver: Resolver?, forced: Set<CheckName>
+  ) {
+    guard !forced.contains(.knetMTUTooHigh), let size = candidate.knetMTU else { return nil }
     /// Returns the paths of the new content: all of them, or only those that the live file lacks.
     func pathsOfCandidate(onlyNew: Bool) -> [NewPath] {
-      NewPath.all(
-        from: onlyNew ? edit.live : nil, to: edit.candidate, in: state,
-        resolver: options.host?.resolver)
+      NewPath.all(from: onlyNew ? live : nil, to: candidate, in: state, resolver: resolver)
     }
     // Another size concerns all paths, and the same size only the new ones.
-    let formerSize = edit.live.knetMTU ?? 0
+    let formerSize = live.knetMTU ?? 0
     paths = pathsOfCandidate(onlyNew: size == formerSize)
     if paths.isEmpty { return nil }
-    if size > Self.standardSize, !perChange.forced.contains(.knetMTUUnmeasured) {
+    if size > Self.standardSize, !forced.contains(.knetMTUUnmeasured) {
       // The running paths have carried the former size, which proves any size up to that.
       mustBeMeasured = Set(pathsOfCandidate(onlyNew: size <= formerSize))
     } else {
       mustBeMeasured = []
     }
     self.size = size
-    configuration = edit.candidate
+    configuration = candidate
   }
 
-  /// Lets all nodes measure at the same time; throws unless the size is safe.
+  /// Lets the nodes measure; throws unless the size is safe.
   ///
   /// Returns warnings about the paths that could not be measured.
-  func run(on group: [NodeConnection], after rehearsal: RehearsalResults = RehearsalResults())
-    throws(SafeEditError) -> [String]
+  func run(on nodes: ProbingNodes, after rehearsal: RehearsalResults) throws(SafeEditError)
+    -> [String]
   {
     let rehearsed = rehearsal.byAddresses
     var measurements: [Measurement] = []
-    var toProbe: [NodeID: [NewPath]] = [:]
+    var toProbe: [NewPath] = []
     for path in paths {
       // A rehearsal in which more than the small packets passed has measured the path already.
       if let passed = rehearsed[path.ends]?.passedSize, passed > PacketSize.small {
         let fits = passed >= min(size, PacketSize.largest)
         measurements.append((path, fits ? .fits : .tooNarrow(mtu: passed)))
       } else {
-        toProbe[path.from, default: []].append(path)
+        toProbe.append(path)
       }
     }
-    for node in group {
-      node.ask(.probeMTU(toProbe[node.node, default: []].map(\.ends), size: size))
-    }
-    for node in group {
-      let answer = node.answer(within: ChangeOfAllNodes.stepLimit)
-      guard case .probedMTU(let results) = answer else {
-        throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.makesNoSense)
-      }
-      measurements += zip(toProbe[node.node, default: []], results).map { ($0, $1) }
-    }
-    return try judge(measurements)
-  }
-
-  /// Measures from this node only, for a change that starts no agents.
-  func run(from node: NodeID, on machine: any MachineEnvironment) throws(SafeEditError) -> [String]
-  {
-    let own = paths.filter { $0.from == node }
-    let warnings = try judge(
-      zip(own, machine.probeMTU(own.map(\.ends), size: size)).map { ($0, $1) })
-    let coversAllPaths = paths.allSatisfy { $0.from == node || $0.to == node }
-    if coversAllPaths { return warnings }
+    let warnings = try judge(measurements + nodes.probeMTU(toProbe, size: size))
+    if nodes.cover(paths) { return warnings }
     return warnings + ["knet_mtu \(size) was tested only from this node"]
   }
 

@@ -18,7 +18,7 @@ struct LinkPreflight: UsesEditContext {
   private let file: Configuration
 
   /// The pings to new addresses, and the check of `knet_mtu`; each is nil if it is not needed.
-  private let probes: NewNetworkCheck?
+  private var probes: NewNetworkCheck?
   private let mtuCheck: KnetMTUCheck?
 
   /// Nil if the change sets up no link, or if the machines can't be examined.
@@ -27,22 +27,28 @@ struct LinkPreflight: UsesEditContext {
   /// The addresses on the links that a change leaves if it only removes some; otherwise nil.
   private var remainingAddresses: AddressTable?
 
-  /// Returns nil if there is nothing to check.
-  init?(of edit: PreparedEdit, _ context: EditContext) {
+  /// Returns nil if there is nothing to check; `state` is nil if no corosync runs.
+  ///
+  /// `steps` has the contents that a series loads between `live` and `file`.
+  init?(
+    from live: Configuration, through steps: [[UInt8]], to file: Configuration,
+    in state: ClusterState?, _ context: EditContext
+  ) {
     // A series was checked as a whole, and its rollback must not depend on the network.
     let isStepOfSeries = context.perChange.role.step != nil
     if isStepOfSeries { return nil }
-    if context.perChange.alreadyChecked.contains(.links) { return nil }
+    guard let state, !context.perChange.alreadyChecked.contains(.links) else { return nil }
     self.context = context
-    file = edit.candidate
-    probes = NewNetworkCheck(of: edit, context.options, context.perChange)
-    mtuCheck = KnetMTUCheck(of: edit, context.options, context.perChange)
-    if localNode.setup.machine != nil, let state = edit.state {
+    self.file = file
+    let resolver = context.options.host?.resolver
+    let forced = context.perChange.forced
+    probes = NewNetworkCheck(from: live, to: file, in: state, resolver: resolver, forced: forced)
+    mtuCheck = KnetMTUCheck(from: live, to: file, in: state, resolver: resolver, forced: forced)
+    if localNode.setup.machine != nil {
       links = PlannedLinks(
-        from: edit.live, through: edit.intermediateContents.map(configuration) + [file], in: state,
-        resolver: options.host?.resolver)
+        from: live, through: steps.map(configuration) + [file], in: state, resolver: resolver)
       let setsUpLinks = links != nil
-      let removesLinks = !edit.live.links.allSatisfy(file.links.contains)
+      let removesLinks = !live.links.allSatisfy(file.links.contains)
       if removesLinks, !setsUpLinks { remainingAddresses = Self.addresses(in: state, keptBy: file) }
     }
     if links == nil, remainingAddresses == nil, probes == nil, mtuCheck == nil { return nil }
@@ -58,31 +64,52 @@ struct LinkPreflight: UsesEditContext {
     }
   }
 
-  /// Runs the checks on all members; throws if one refuses the change.
-  func run(on group: [NodeConnection]) throws(SafeEditError) -> Findings {
-    let endpoints = try endpoints(of: group)
-    var probes = probes
-    probes?.endpoints = endpoints
-    var results = RehearsalResults()
-    guard let links else {
-      // No link is set up, so there is nothing to rehearse.
-      var warnings = try probes?.run(on: group, completing: &results) ?? []
-      warnings += try mtuCheck?.run(on: group) ?? []
-      return Findings(warnings: warnings + weaknesses(of: endpoints))
+  /// The same checks without the pings to new addresses.
+  var withoutProbes: LinkPreflight {
+    var preflight = self
+    preflight.probes = nil
+    return preflight
+  }
+
+  /// Runs the checks; throws if one refuses the change.
+  func run(on nodes: ProbingNodes) throws(SafeEditError) -> Findings {
+    let endpoints = try nodes.endpoints(at: links?.finalAddresses ?? remainingAddresses)
+    // A rehearsal needs a new link, and an agent at both of its ends.
+    if let links, case .members(let group) = nodes {
+      return try rehearse(links, on: group, endpoints)
     }
+    let none = RehearsalResults()
+    var warnings = try probes?.run(on: nodes, after: none, endpoints: endpoints).warnings ?? []
+    warnings += try mtuCheck?.run(on: nodes, after: none) ?? []
+    guard let links else { return Findings(warnings: warnings + weaknesses(of: endpoints)) }
+    let ports = links.paths.map { "\($0.link.port)" }.uniqued()
+    if !ports.isEmpty {
+      warnings.append(
+        "\(ports.count == 1 ? "port" : "ports") \(list(ports)) could not be tested in advance: "
+          + "the other nodes were not asked")
+    }
+    return findings(about: links, endpoints, none, after: warnings)
+  }
+
+  /// Rehearses the links, and probes only the paths about which that leaves a doubt.
+  private func rehearse(_ links: PlannedLinks, on group: [NodeConnection], _ endpoints: Endpoints)
+    throws(SafeEditError) -> Findings
+  {
     let quality = LinkQuality(of: file, isOfProxmox: store.isOfProxmox)
     let rehearsal = LinkRehearsal(
       links: links, quality: quality, packetSize: file.knetMTU, group: group)
-    results = try rehearsal.run()
+    var results = try rehearsal.run()
 
     // If a path got no answer, the probes come first: a missing route or neighbor explains that
     // better than a closed port does.
-    var warnings = try probes?.run(on: group, completing: &results) ?? []
+    let probed = try probes?.run(on: .members(group), after: results, endpoints: endpoints)
+    results.answeredProbes = probed?.answered ?? []
+    var warnings = probed?.warnings ?? []
     let verdict = RehearsalVerdict(
       links: links, results: results, quality: quality, configuration: file,
       endpoints: endpoints)
     warnings += try warningsIfForced(verdict.portObjections)
-    warnings += try mtuCheck?.run(on: group, after: results) ?? []
+    warnings += try mtuCheck?.run(on: .members(group), after: results) ?? []
     if role.isPartOfRepair {
       // A repair moves nodes that have lost their old network, so a poor new one is only a warning.
       warnings += verdict.qualityObjections.map(\.description)
@@ -91,52 +118,6 @@ struct LinkPreflight: UsesEditContext {
     }
     warnings += verdict.warnings
     return findings(about: links, endpoints, results, after: warnings)
-  }
-
-  /// Looks from this node only, for a change that starts no agents.
-  func run(from node: NodeID, on machine: any MachineEnvironment) throws(SafeEditError) -> Findings
-  {
-    let endpoints = [node: machine.network.endpoints(for: requests(to: node))]
-    var probes = probes
-    probes?.endpoints = endpoints
-    let warnings = try probes?.run(from: node, on: machine) ?? []
-    var findings = try runWithoutProbes(from: node, on: machine, endpoints)
-    findings.warnings.insert(contentsOf: warnings, at: 0)
-    return findings
-  }
-
-  /// Checks the packet size, and returns what this node knows of the links without testing them.
-  func runWithoutProbes(from node: NodeID, on machine: any MachineEnvironment) throws(SafeEditError)
-    -> Findings
-  {
-    let endpoints = [node: machine.network.endpoints(for: requests(to: node))]
-    return try runWithoutProbes(from: node, on: machine, endpoints)
-  }
-
-  private func runWithoutProbes(
-    from node: NodeID, on machine: any MachineEnvironment, _ endpoints: Endpoints
-  ) throws(SafeEditError) -> Findings {
-    var warnings = try mtuCheck?.run(from: node, on: machine) ?? []
-    guard let links else { return Findings(warnings: warnings + weaknesses(of: endpoints)) }
-    let ports = links.paths.map { "\($0.link.port)" }.uniqued()
-    if !ports.isEmpty {
-      warnings.append(
-        "\(ports.count == 1 ? "port" : "ports") \(list(ports)) could not be tested in advance: "
-          + "the other nodes were not asked")
-    }
-    return findings(about: links, endpoints, RehearsalResults(), after: warnings)
-  }
-
-  /// The addresses on all links after the change; nil if the links stay as they are.
-  private var finalAddresses: AddressTable? { links?.finalAddresses ?? remainingAddresses }
-
-  private func requests(to node: NodeID) -> [LinkEndpoint.Request] {
-    LinkEndpoint.Request.all(for: node, in: finalAddresses ?? [:])
-  }
-
-  private func endpoints(of group: [NodeConnection]) throws(SafeEditError) -> Endpoints {
-    if finalAddresses == nil { return [:] }
-    return try group.values([LinkEndpoint].self) { .machine(.readEndpoints(requests(to: $0))) }
   }
 
   /// Returns objections as warnings; throws those that the user has not overridden.
@@ -164,5 +145,14 @@ struct LinkPreflight: UsesEditContext {
     return LinkWeakness.all(
       of: endpoints, in: file, isOfProxmox: store.isOfProxmox, addressesOn: lasting.map(\.number)
     ).map(\.message)
+  }
+}
+
+extension LinkPreflight {
+  /// Returns nil if an edit has nothing to check.
+  init?(of edit: PreparedEdit, _ context: EditContext) {
+    self.init(
+      from: edit.live, through: edit.intermediateContents, to: edit.candidate, in: edit.state,
+      context)
   }
 }

@@ -124,7 +124,7 @@ struct ReloadWithoutChange: UsesEditContext {
     warnings += try context.memberHostCheck.check(edit)
     // Some members may already run the file, and a rehearsal would find their ports occupied.
     if let machine = localNode.setup.machine, let links = LinkPreflight(of: edit, context) {
-      warnings += try links.runWithoutProbes(from: local, on: machine).warnings
+      warnings += try links.withoutProbes.run(on: .thisNode(local, machine)).warnings
     }
     return warnings
   }

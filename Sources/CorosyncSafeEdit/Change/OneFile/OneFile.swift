@@ -38,7 +38,7 @@ struct OneFile: FilesToChange, UsesEditContext {
     checks.warnings = try context.otherNodesPreflight.check(edit)
     checks.warnings += try context.memberHostCheck.check(edit)
     if let node = edit.state?.localNode, let machine = localNode.setup.machine,
-      let findings = try LinkPreflight(of: edit, context)?.run(from: node, on: machine)
+      let findings = try LinkPreflight(of: edit, context)?.run(on: .thisNode(node, machine))
     {
       checks.newLinks = findings.links
       checks.warnings += findings.warnings

@@ -77,7 +77,7 @@ struct RemainingLinksCheck: UsesEditContext {
     let preflight = LinkPreflight(of: edit, context.waiving([.linkQuality, .knetMTUTooHigh]))
     do {
       // Its warnings are no reason to wait.
-      _ = try preflight?.run(on: group)
+      _ = try preflight?.run(on: .members(group))
     } catch {
       throw .objected(error.reasons.map { Objection(message: $0.description, advice: $0.advice) })
     }

@@ -1,5 +1,4 @@
 import CorosyncConf
-import CorosyncStore
 
 /// A test of whether packets of a size reach other machines without being fragmented.
 ///
@@ -16,7 +15,6 @@ struct PathMTUProbe {
   }
 
   private static let rounds = 10
-  private static let interval = Duration.milliseconds(100)
 
   /// The size in bytes, with the IP header.
   private let size: Int
@@ -37,14 +35,12 @@ struct PathMTUProbe {
   /// Tests all paths at the same time; returns the results in their order.
   func run() -> [Result] {
     for _ in 0..<Self.rounds where !undecided.isEmpty {
-      for ping in undecided {
+      let pinged = undecided
+      for ping in pinged {
         ping.send()
         ping.sendBig(upTo: size)
       }
-      _ = SystemClock().poll(every: .milliseconds(5), within: Self.interval) { () -> Bool? in
-        for ping in undecided { ping.collect() }
-        return undecided.isEmpty ? true : nil
-      }
+      pinged.awaitAnswers { undecided.isEmpty }
     }
     return pings.map { $0.map(result) ?? .unmeasured }
   }

@@ -54,7 +54,6 @@ struct PathProbe {
 
   /// The number of pings to an address that stays silent, and to a neighbor that only drops them.
   private static let rounds = (silent: 20, resolved: 5)
-  private static let interval = Duration.milliseconds(100)
 
   /// The paths in the order of their ends; nil for those that can't be tested.
   private let paths: [Path?]
@@ -112,16 +111,8 @@ struct PathProbe {
         // that neighbor, so from the second round on, this program asks itself.
         if round > 0, !path.isResolved { path.neighbors?.ask(for: path.remote) }
       }
-      awaitAnswers(on: waiting)
+      waiting.map(\.ping).awaitAnswers { self.waiting.isEmpty }
+      for resolution in resolutions { resolution.collect(from: Set(waiting.map(\.remote))) }
     }
-  }
-
-  /// Collects the answers to one round of pings, until all paths have one or the interval is over.
-  private func awaitAnswers(on pinged: [Path]) {
-    _ = SystemClock().poll(every: .milliseconds(5), within: Self.interval) { () -> Bool? in
-      for path in pinged { path.ping.collect() }
-      return waiting.isEmpty ? true : nil
-    }
-    for resolution in resolutions { resolution.collect(from: Set(pinged.map(\.remote))) }
   }
 }

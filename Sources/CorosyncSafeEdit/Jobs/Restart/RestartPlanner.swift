@@ -149,7 +149,7 @@ struct RestartPlanner {
       let (group, missing) = try editor.context.members.connect(in: state)
     else { return [] }
     guard missing.isEmpty else { throw .objected(missing.map { Objection(unreachable: $0) }) }
-    let findings = try preflight.run(on: group)
+    let findings = try preflight.run(on: .members(group))
     edit.checks.newLinks = findings.links
     return findings.warnings
   }

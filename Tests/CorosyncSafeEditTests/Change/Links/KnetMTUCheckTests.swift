@@ -17,8 +17,9 @@ struct KnetMTUCheckTests {
     }
     let edit = try bench.editor().prepare(
       EditRequest(.operations(operations), command: "", user: 0))
+    let state = try #require(edit.state)
     return try #require(
-      KnetMTUCheck(of: edit, EditOptions(), PerChangeOptions(forcedByCaller: forced)))
+      KnetMTUCheck(from: edit.live, to: edit.candidate, in: state, resolver: nil, forced: forced))
   }
 
   private func judgeSilence(_ check: KnetMTUCheck) throws -> [String] {

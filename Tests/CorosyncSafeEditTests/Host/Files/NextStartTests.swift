@@ -28,8 +28,9 @@ struct NextStartTests {
 
   @Test func `a new knet_mtu must fit the narrowest path`() throws {
     let edit = try prepare("totem.knet_mtu", "9000")
+    let state = try #require(edit.state)
     let check = try #require(
-      KnetMTUCheck(of: edit, EditOptions(), PerChangeOptions(forcedByCaller: [])))
+      KnetMTUCheck(from: edit.live, to: edit.candidate, in: state, resolver: nil, forced: []))
     try #require(check.paths.count == 6)
     #expect(try check.judge(check.paths.map { ($0, .fits) }) == [])
     let error = #expect(throws: SafeEditError.self) {
