@@ -3,6 +3,10 @@ import CorosyncStore
 /// The protocol between this program and the one on another node.
 ///
 /// Each message is a line of JSON. Each request has a number, which its reply repeats.
+///
+/// The messages must stay compatible between releases, so they may gain only optional fields. A
+/// program that links this library starts the installed `corosync-edit` as its agent, and the two
+/// are upgraded at different times.
 enum NodeProtocol {
   /// The version of the protocol, which increases with every incompatible change.
   static let version = 9
