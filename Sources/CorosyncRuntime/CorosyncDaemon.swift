@@ -233,6 +233,8 @@ public final class CorosyncDaemon: Sendable {
   }
 }
 
+extension CorosyncDaemon: DaemonClient {}
+
 /// Reports changes of keys in the daemon's map, in the order in which they happen.
 ///
 /// The object has its own connection and thread, which end with it. Setting a key to its current

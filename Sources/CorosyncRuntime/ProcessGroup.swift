@@ -4,24 +4,24 @@
 /// A group needs no quorum, and can be read without joining it. A process leaves it when it exits,
 /// or when this object is released; a stopped process stays in it. The object has its own connection
 /// and thread, because every call blocks while corosync synchronizes. Source: cpg_overview(3).
-package final class ProcessGroup: Sendable {
+final class ProcessGroup: ProcessGroupClient {
   private let name: String
   private let thread = DaemonCallDispatcher()
 
   /// Creates an object without a connection; only the first 128 bytes of the name count.
-  package init(named name: String) { self.name = name }
+  init(named name: String) { self.name = name }
 
   /// Joins the group, unless this object has joined it since corosync was started.
   ///
   /// The process is in the group only once totem has delivered the request to the members.
-  package func join(within limit: Duration) throws(RuntimeError) {
+  func join(within limit: Duration) throws(RuntimeError) {
     try withHandle(within: limit) { (handle, policy) throws(RuntimeError) in
       try handle.join(policy)
     }
   }
 
   /// Returns the ids of the members on which a process is in the group.
-  package func nodes(within limit: Duration) throws(RuntimeError) -> Set<UInt32> {
+  func nodes(within limit: Duration) throws(RuntimeError) -> Set<UInt32> {
     try withHandle(within: limit) { (handle, policy) throws(RuntimeError) in
       try handle.nodes(policy)
     }

@@ -56,6 +56,11 @@ extension UserLookup {
       }
     })
 
+  /// Returns the name of a user on this host; nil if it is not known.
+  package static func name(ofUser id: UInt32) -> String? {
+    getpwuid(id)?.pointee.pw_name.map { String(cString: $0) }
+  }
+
   /// Calls `find` with a buffer that is doubled while it is too small, up to 1 MiB.
   private static func answer(
     _ name: [UInt8],
@@ -80,5 +85,7 @@ extension UserLookup {
   /// A lookup that accepts every name, because a fully static program can't rely on the C library's
   /// lookups.
   public static let system = unchecked
+
+  package static func name(ofUser _: UInt32) -> String? { nil }
 }
 #endif

@@ -100,7 +100,8 @@ extension MachineRepairer {
   private func facts(_ request: RepairFacts.Request) throws -> RepairFacts {
     var facts = RepairFacts()
     let running = machine.daemon.flatMap {
-      try? RunningConfiguration(of: $0, release: .newest, within: LocalDaemonProcess.askLimit)
+      try? RunningConfiguration.read(
+        from: $0, release: .newest, within: LocalDaemonProcess.askLimit)
     }
     if let running { addLoadedKeys(of: running, to: &facts) }
     let isRunning = running != nil

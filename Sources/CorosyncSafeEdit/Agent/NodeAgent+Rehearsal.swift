@@ -36,12 +36,9 @@ extension NodeAgent {
   }
 
   private func runningLatencies() throws -> [UInt32: Double] {
-    #if Runtime
+    guard RuntimeTrait.isEnabled else { return [:] }
     let node = try cluster.state(within: LocalDaemonProcess.askLimit).localNode
-    let watcher = LinkWatcher(try editor().liveConfiguration(), from: node)
-    return watcher.watch(where: { _ in false }).paths.lowestLatencies
-    #else
-    return [:]
-    #endif
+    let watcher = LinkWatcher.start(try editor().liveConfiguration(), from: node)
+    return watcher?.watch(where: { _ in false }).paths.lowestLatencies ?? [:]
   }
 }

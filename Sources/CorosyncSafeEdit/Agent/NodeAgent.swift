@@ -218,8 +218,8 @@ package final class NodeAgent {
       }
       return .key(Data(try FileReader.read(path)))
     case .sendRunningKeys:
-      let running = try RunningConfiguration(
-        of: cluster, release: live.release(), within: LocalDaemonProcess.askLimit)
+      let running = try RunningConfiguration.read(
+        from: cluster, release: live.release(), within: LocalDaemonProcess.askLimit)
       return .runningKeys(
         Data(running.keys.document.bytes), isDamaged: running.isDamaged, observed: running.observed)
     case .sendPendingRestarts: return .output(try JSONEncoder().encode(editor().pendingRestarts()))

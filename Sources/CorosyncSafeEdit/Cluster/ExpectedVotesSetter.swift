@@ -26,20 +26,19 @@ package struct ExpectedVotesSetter {
   private let runtime: any QuorumRuntime
 
   /// Checks a number; nil if corosync runs without a quorum provider.
-  package init?(
-    to votes: UInt32, configuration: Configuration, on runtime: any QuorumRuntime & ClusterRuntime
-  ) throws(RuntimeError) {
-    guard let status = try runtime.quorumStatus(within: Self.limit) else { return nil }
-    self.runtime = runtime
-    before = status
-    self.votes = votes < status.totalVotes ? votes : max(votes, status.rescue.leastExpected)
-    let state = try runtime.state(within: Self.limit)
-    let members = state.joinedIDs
-    removal = LostNodeRemoval(ofOfflineNodesIn: state, from: configuration)
+  package static func prepare(
+    _ wanted: UInt32, configuration: Configuration, on runtime: any QuorumRuntime & ClusterRuntime
+  ) throws(RuntimeError) -> ExpectedVotesSetter? {
+    guard let status = try runtime.quorumStatus(within: limit) else { return nil }
+    let votes = wanted < status.totalVotes ? wanted : max(wanted, status.rescue.leastExpected)
+    let state = try runtime.state(within: limit)
+    let removal = LostNodeRemoval(ofOfflineNodesIn: state, from: configuration)
       .flatMap { $0.isNeededForQuorum && $0.isAccepted ? $0 : nil }
-    check = ExpectedVotesPreflight(
-      self.votes, status: status, members: members, settings: QuorumSettings(configuration),
+    let check = ExpectedVotesPreflight(
+      votes, status: status, members: state.joinedIDs, settings: QuorumSettings(configuration),
       manager: Workloads.manager(in: WorkloadFileReader()))
+    return ExpectedVotesSetter(
+      votes: votes, before: status, check: check, removal: removal, runtime: runtime)
   }
 
   package var isDone: Bool {

@@ -1,4 +1,3 @@
-#if Runtime
 public import CorosyncConf
 public import CorosyncRuntime
 import CorosyncStore
@@ -11,11 +10,21 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
   /// The start of the keys about members, such as `runtime.members.2.status`.
   private static let memberPrefix = "runtime.members."
 
-  let daemon: CorosyncDaemon
+  let daemon: any DaemonClient
 
+  private init(client: any DaemonClient) { daemon = client }
+
+  #if Runtime
   /// Creates the cluster for a daemon, by default this machine's; the first call opens the
   /// connection.
-  public init(_ daemon: CorosyncDaemon = CorosyncDaemon()) { self.daemon = daemon }
+  public init(_ daemon: CorosyncDaemon = CorosyncDaemon()) { self.init(client: daemon) }
+  #endif
+
+  /// Returns the cluster with a connection of its own, which the first call opens; nil in a build
+  /// that can't connect to corosync.
+  package static func ofThisMachine() -> LocalCluster? {
+    RuntimeTrait.daemon().map(LocalCluster.init(client:))
+  }
 
   public func state(within limit: Duration) throws(RuntimeError) -> ClusterState {
     let deadline = ContinuousClock.now + limit
@@ -25,7 +34,7 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
     for member in members where member.id != local && member.isJoined {
       links += try self.links(to: member.id, until: deadline)
     }
-    let loaded = try daemon.value(of: "totem.config_version", within: deadline.remaining)
+    let loaded = try value(of: "totem.config_version", within: deadline.remaining)
     let quorum = try quorumStatus(within: deadline.remaining).map { status in
       var state = ClusterState.QuorumState(
         isQuorate: status.isQuorate, totalVotes: status.totalVotes,
@@ -45,7 +54,7 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
     let deadline = ContinuousClock.now + limit
     var map: [CmapKey: CmapValue] = [:]
     for section in ExpectedCmap.sections {
-      for entry in try daemon.entries(prefix: section, within: deadline.remaining) {
+      for entry in try entries(prefix: section, until: deadline) {
         map[entry.key] = entry.value
       }
     }
@@ -53,11 +62,11 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
   }
 
   public func reloadErrorMessage(within limit: Duration) throws(RuntimeError) -> String? {
-    try daemon.value(of: "config.reload_error_message", within: limit)?.text
+    try value(of: "config.reload_error_message", within: limit)?.text
   }
 
   public func value(of key: CmapKey, within limit: Duration) throws(RuntimeError) -> CmapValue? {
-    try daemon.value(of: key, within: limit)
+    try daemon.value(of: key, in: .configuration, within: limit)
   }
 
   public func reload(within limit: Duration) throws(RuntimeError) -> ReloadVerdict {
@@ -69,7 +78,8 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
   ) throws(RuntimeError) -> Bool {
     let deadline = ContinuousClock.now + limit
     return try daemon.wait(
-      forChangesUnder: [Self.memberPrefix], recheckingEvery: .milliseconds(500), within: limit
+      forChangesUnder: [Self.memberPrefix], in: .configuration, recheckingEvery: .milliseconds(500),
+      within: limit
     ) { () throws(RuntimeError) in
       try condition(try state(within: max(deadline.remaining, .seconds(1))))
     }
@@ -77,11 +87,17 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
 
   public func rest(for time: Duration) { SystemClock().sleep(for: time) }
 
+  private func entries(
+    prefix: String, until deadline: ContinuousClock.Instant
+  ) throws(RuntimeError) -> [CmapEntry] {
+    try daemon.entries(prefix: prefix, in: .configuration, within: deadline.remaining)
+  }
+
   private func members(
     until deadline: ContinuousClock.Instant
   ) throws(RuntimeError) -> [ClusterState.Member] {
     var facts: [NodeID: [String: CmapValue]] = [:]
-    for entry in try daemon.entries(prefix: Self.memberPrefix, within: deadline.remaining) {
+    for entry in try entries(prefix: Self.memberPrefix, until: deadline) {
       let parts = entry.key.description.dropFirst(Self.memberPrefix.count).split(separator: ".")
       guard parts.count == 2, let id = UInt32(parts[0]) else { continue }
       facts[NodeID(rawValue: id), default: [:]][String(parts[1])] = entry.value
@@ -139,4 +155,3 @@ extension ClusterState.DeviceVote {
       }
   }
 }
-#endif

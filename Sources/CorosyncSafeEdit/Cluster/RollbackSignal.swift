@@ -14,13 +14,17 @@ protocol RollbackSignal: Sendable {
   func signalingNodes(within limit: Duration) throws(RuntimeError) -> Set<NodeID>
 }
 
-#if Runtime
 /// The signal as the membership in a process group that is named after the change.
 struct ProcessGroupSignal: RollbackSignal {
-  private let group: ProcessGroup
+  private let group: any ProcessGroupClient
 
-  /// The name of the group is part of the protocol between the nodes.
-  init(of change: EntryID) { group = ProcessGroup(named: "corosync-edit-rollback-\(change)") }
+  /// Returns nil in a build that can't connect to corosync.
+  init?(of change: EntryID) {
+    // The name of the group is part of the protocol between the nodes.
+    let name = "corosync-edit-rollback-\(change)"
+    guard let group = RuntimeTrait.processGroup(named: name) else { return nil }
+    self.group = group
+  }
 
   func raise(within limit: Duration) throws(RuntimeError) { try group.join(within: limit) }
 
@@ -28,4 +32,3 @@ struct ProcessGroupSignal: RollbackSignal {
     Set(try group.nodes(within: limit).map { NodeID(rawValue: $0) })
   }
 }
-#endif

@@ -15,7 +15,7 @@ extension SafeEditor {
     let restarter = restarts ? try ChangeRestarter(context, request) : nil
     if renumbering == nil {
       if let outcome = try editor.continueWork(of: request, methods, restarter) { return outcome }
-      if let running = try FileOfQuoratePartition(for: request, editor.context) {
+      if let running = try FileOfQuoratePartition.find(for: request, editor.context) {
         return try editor.applyAttended(
           request.with(.copy(running.bytes)), allowing: [], notesOfCopy: [running.note])
       }

@@ -118,7 +118,7 @@ extension LeaveClusterJob {
         throw StepFailure("the machine reached as \(escaped(machine.name)) is not that member")
       }
     }
-    let preflight = try LeavePreflight(context)
+    let preflight = try LeavePreflight.prepare(context)
     try preflight.checkWorkloads(live)
 
     let job = LeaveClusterJob(
@@ -189,7 +189,7 @@ private struct StopAndDisableServices: JobStep {
 
   func run(_ context: JobContext) throws(StepFailure) {
     let leaving = context.outsiders
-    if context.isResumed { try LeavePreflight(context).checkResumedJob() }
+    if context.isResumed { try LeavePreflight.prepare(context).checkResumedJob() }
     try stopPacemaker(context)
     for service in SystemService.stack {
       let machines = former.machines(leaving, where: service, \.isInstalled)

@@ -5,9 +5,9 @@ struct LeavePreflight {
   private let context: JobContext
   private let workloads: [(machine: Participant, value: Workloads)]
 
-  init(_ context: JobContext) throws(StepFailure) {
-    self.context = context
-    workloads = try context.workloads(of: context.machines)
+  /// Asks the machines what runs on top of their corosync.
+  static func prepare(_ context: JobContext) throws(StepFailure) -> LeavePreflight {
+    LeavePreflight(context: context, workloads: try context.workloads(of: context.machines))
   }
 
   var hasPacemaker: Bool { workloads.contains { $0.value.pacemaker != nil } }

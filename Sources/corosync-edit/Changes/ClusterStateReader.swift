@@ -20,30 +20,22 @@ enum ClusterStateReader {
 
   /// True if a running corosync uses the file, and runs with knet.
   static func runsKnet(_ path: String) throws -> Bool {
-    #if Runtime
-    guard cluster(using: path) != nil else { return false }
+    guard let cluster = cluster(using: path) else { return false }
     do {
-      let transport = try LocalCluster().value(
-        of: "totem.transport", within: LocalDaemonProcess.askLimit)
+      let transport = try cluster.value(of: "totem.transport", within: LocalDaemonProcess.askLimit)
       return transport == nil || transport == .text("knet")
     } catch {
       throw CommandError(.daemon, "\(error)", hints: ["copy the file, and convert the copy"])
     }
-    #else
-    return false
-    #endif
   }
 
   private static func cluster(using path: String) -> (any ClusterRuntime)? {
-    #if Runtime
-    guard path != "-", let daemon = LocalDaemonProcess.find(),
+    guard path != "-", let cluster = LocalCluster.ofThisMachine(),
+      let daemon = LocalDaemonProcess.find(),
       let file = try? ConfigurationFile(path: FilePath(path))
     else { return nil }
     let isShared = file.realPath.starts(with: "/etc/pve")
     let isUsed = isShared ? file.realPath == "/etc/pve/corosync.conf" : daemon.uses(file)
-    return isUsed ? LocalCluster() : nil
-    #else
-    return nil
-    #endif
+    return isUsed ? cluster : nil
   }
 }

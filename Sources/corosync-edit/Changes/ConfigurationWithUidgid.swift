@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncReport
+import CorosyncRuntime
 import CorosyncSafeEdit
 
 /// A configuration, with the other files that the daemon reads with it.
@@ -63,12 +64,10 @@ struct ConfigurationWithUidgid {
   ///
   /// With `asJSON` the refusal is printed as JSON too, for commands that then have no other result.
   func report(to console: Console, asJSON: Bool = false) throws {
-    #if !Runtime
-    if hasUidgid {
+    if !RuntimeTrait.isEnabled, hasUidgid {
       console.note(
         "note: names of users and groups were not checked: this static build can't resolve them")
     }
-    #endif
     let refusals = refusals
     if refusals.isEmpty { return }
     if asJSON { try console.output(json: JSONObject(failed: path, refusals)) }

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncRuntime
 import CorosyncSafeEdit
 
 /// Looks up the host names in arguments on this machine.
@@ -17,7 +18,11 @@ enum HostNameLookup {
     guard IPAddress(text) == nil, text.contains(where: \.isLetter), !text.contains(":") else {
       return text
     }
-    #if Runtime
+    guard RuntimeTrait.isEnabled else {
+      throw CommandError(
+        .refused, "\"\(text)\" can't be resolved by this static build",
+        hints: ["give an IP address"])
+    }
     let found = addresses(of: text).filter { !$0.isLoopback }
     guard let address = found.first else {
       throw CommandError(
@@ -32,9 +37,5 @@ enum HostNameLookup {
         hints: ["give one of these addresses"])
     }
     return "\(address)"
-    #else
-    throw CommandError(
-      .refused, "\"\(text)\" can't be resolved by this static build", hints: ["give an IP address"])
-    #endif
   }
 }

@@ -1,6 +1,7 @@
 public import ArgumentParser
 import CorosyncConf
 import CorosyncReport
+import CorosyncRuntime
 import CorosyncSafeEdit
 public import CorosyncStore
 import SystemPackage
@@ -30,11 +31,7 @@ struct AgentCommand: ParsableCommand {
 
   /// The version of this program; nil if it can't talk to corosync, and so can't work on a node.
   private static var usableVersion: String? {
-    #if Runtime
-    CorosyncEditCommand.configuration.version
-    #else
-    nil
-    #endif
+    RuntimeTrait.isEnabled ? CorosyncEditCommand.configuration.version : nil
   }
 
   func validate() throws {

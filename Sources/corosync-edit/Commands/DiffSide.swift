@@ -20,23 +20,26 @@ struct DiffSide {
     _ old: String, _ new: String, for release: Release
   ) throws -> (old: DiffSide, new: DiffSide) {
     if old == running {
-      let file = try DiffSide(new, for: release)
-      return (try DiffSide(old, for: release, besides: file.configuration), file)
+      let file = try side(new, for: release)
+      return (try side(old, for: release, besides: file.configuration), file)
     }
-    let file = try DiffSide(old, for: release)
-    return (file, try DiffSide(new, for: release, besides: file.configuration))
+    let file = try side(old, for: release)
+    return (file, try side(new, for: release, besides: file.configuration))
   }
 
-  private init(_ name: String, for release: Release, besides other: Configuration? = nil) throws {
-    self.name = InputReader.name(of: name)
-    isRunning = name == Self.running
-    if isRunning {
-      (configuration, cluster) = try Self.loaded(for: release, besides: other)
-      return
+  private static func side(
+    _ name: String, for release: Release, besides other: Configuration? = nil
+  ) throws -> DiffSide {
+    let shownName = InputReader.name(of: name)
+    if name == running {
+      let (configuration, cluster) = try loaded(for: release, besides: other)
+      return DiffSide(
+        name: shownName, configuration: configuration, cluster: cluster, isRunning: true)
     }
+    let configuration: Configuration
     do {
       let document = Document(try InputReader.read(name), release: release)
-      try document.requireSections(in: self.name)
+      try document.requireSections(in: shownName)
       configuration = Configuration(document)
     } catch {
       let isFolder = name != "-" && (try? BoundedFileSystem().names(in: FilePath(name))) != nil
@@ -44,7 +47,9 @@ struct DiffSide {
         ? CommandError(.files, "\"\(name)\" is a directory; name the file in it") : error
     }
     // A comparison of files needs no daemon, so one that can't be asked is no error.
-    cluster = try? ClusterStateReader.state(ofFile: name)
+    let cluster = try? ClusterStateReader.state(ofFile: name)
+    return DiffSide(
+      name: shownName, configuration: configuration, cluster: cluster, isRunning: false)
   }
 
   /// The argument that selects the daemon's map instead of a file.
@@ -53,8 +58,9 @@ struct DiffSide {
   private static func loaded(
     for release: Release, besides other: Configuration?
   ) throws -> (Configuration, ClusterState?) {
-    #if Runtime
-    let cluster = LocalCluster()
+    guard let cluster = LocalCluster.ofThisMachine() else {
+      throw CommandError(.daemon, "this build of corosync-edit lacks the corosync client libraries")
+    }
     do {
       let map = try cluster.configuration(within: LocalDaemonProcess.askLimit)
       let running = Configuration(cmap: map, release: release, besides: other)
@@ -62,8 +68,5 @@ struct DiffSide {
     } catch {
       throw CommandError(.daemon, "cannot read what the running corosync has loaded: \(error)")
     }
-    #else
-    throw CommandError(.daemon, "this build of corosync-edit lacks the corosync client libraries")
-    #endif
   }
 }

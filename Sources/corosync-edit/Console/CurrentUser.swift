@@ -15,10 +15,7 @@ extension Change {
   var userName: String {
     if let login { return login }
     if user == 0 { return "root" }
-    #if Runtime
-    if let name = getpwuid(user)?.pointee.pw_name { return String(cString: name) }
-    #endif
-    return "uid \(user)"
+    return UserLookup.name(ofUser: user) ?? "uid \(user)"
   }
 }
 

@@ -59,7 +59,7 @@ import Testing
       }
       let context = JobContext(runner)
       let record = try #require(try context.folder.record())
-      let records = JobRecordsOfMachines(of: record.machines, context)
+      let records = JobRecordsOfMachines.ask(record.machines, context)
       #expect(throws: StepFailure.self) { try records.refuseIfRunning() }
     }
   }

@@ -38,23 +38,27 @@ package struct FileRepairResult: Sendable {
   private(set) var warnings: [String] = []
 
   /// Repairs a file, and leaves its new content in `source`.
-  init(_ source: inout LintSource, with linter: Linter, _ request: Request) {
+  static func repair(_ source: inout LintSource, with linter: Linter, _ request: Request)
+    -> FileRepairResult
+  {
     let run = FixRun(source, with: linter, allowingUnsafe: request.isUnsafe)
-    file = source.name
-    if file == "-" { contents = (source.bytes, run.bytes) }
+    var result = FileRepairResult(file: source.name)
+    let isStandardInput = source.name == "-"
+    if isStandardInput { result.contents = (source.bytes, run.bytes) }
     guard run.bytes != source.bytes else {
-      objection = run.objection?.description
-      return
+      result.objection = run.objection?.description
+      return result
     }
     if !request.isWritten {
-      contents = (source.bytes, run.bytes)
-    } else if file != "-" {
-      write(run.bytes, over: source.bytes, request)
-      if refusal != nil { return }
+      result.contents = (source.bytes, run.bytes)
+    } else if !isStandardInput {
+      result.write(run.bytes, over: source.bytes, request)
+      if result.refusal != nil { return result }
     }
-    applied = run.applied
+    result.applied = run.applied
     source = source.replacing(run.bytes)
-    isStillRefused = !linter.refusals(source).isEmpty
+    result.isStillRefused = !linter.refusals(source).isEmpty
+    return result
   }
 
   private mutating func write(_ bytes: [UInt8], over old: [UInt8], _ request: Request) {

@@ -135,7 +135,8 @@ package struct LintRun: Sendable {
       var source = try source(file)
       if let base { source = try base.completing(source) }
       // The repairs change `source`, so the report has the findings that remain.
-      let repairs = repair.map { request in FileRepairResult(&source, with: linter, request) }
+      let repairs = repair.map { request in FileRepairResult.repair(&source, with: linter, request)
+      }
       return (linter.lint(source), repairs)
     } catch {
       return (FileReport(file: file, failure: "\(error)"), nil)

@@ -174,7 +174,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
 
   /// The current file of each node, which an uncertain outcome reports.
   private var files: FilesAfterFailure {
-    FilesAfterFailure(of: group, edit, as: id, localNode, reach: reach)
+    FilesAfterFailure.ask(group, about: edit, as: id, localNode, reach: reach)
   }
 
   /// Returns advice on how to end a process on another node, as a clause.

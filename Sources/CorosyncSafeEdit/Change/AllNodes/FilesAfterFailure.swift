@@ -21,10 +21,10 @@ struct FilesAfterFailure {
   private let contents: [Data]?
 
   /// Asks the nodes; one that is lost is asked again with a new connection.
-  init(
-    of group: [NodeConnection], _ edit: PreparedEdit, as id: EntryID, _ localNode: LocalNode,
+  static func ask(
+    _ group: [NodeConnection], about edit: PreparedEdit, as id: EntryID, _ localNode: LocalNode,
     reach: NodeReach?
-  ) {
+  ) -> FilesAfterFailure {
     let journal = localNode.store.journal
     let answers = group.ask(.look(), within: .seconds(5))
     let lost = Set(answers.filter { $0.answer.view == nil }.map(\.node.node))
@@ -34,13 +34,14 @@ struct FilesAfterFailure {
       again = reach.connect(to: nodes, from: local, state: journal.directory.path).group
         .ask(.look(), within: .seconds(15))
     }
-    reports = answers.map { node, answer in
+    let reports = answers.map { node, answer in
       let second = again.first { $0.node.node == node.node }?.answer
       return Report(node: node, view: answer.view ?? second?.view, isLost: answer.view == nil)
     }
-    state = try? localNode.cluster?.state(within: .seconds(5))
+    let state = try? localNode.cluster?.state(within: .seconds(5))
     let kinds: [RecordedContent] = [.old, .new, .wayBack]
-    contents = try? kinds.map { Data(try journal.content($0, of: journal.entry(id))) }
+    let contents = try? kinds.map { Data(try journal.content($0, of: journal.entry(id))) }
+    return FilesAfterFailure(reports: reports, state: state, contents: contents)
   }
 
   /// True if no node has a content of the change any more.

@@ -91,7 +91,8 @@ extension ReadsLocalNode {
 
   func runningKeys(of daemon: any ClusterRuntime) throws(SafeEditError) -> RunningConfiguration {
     try rethrowing(
-      RunningConfiguration(of: daemon, release: localNode.release, within: localNode.timeLimit),
+      RunningConfiguration.read(
+        from: daemon, release: localNode.release, within: localNode.timeLimit),
       as: SafeEditError.cluster)
   }
 }

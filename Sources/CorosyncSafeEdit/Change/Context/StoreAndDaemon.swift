@@ -71,11 +71,7 @@ package struct StoreAndDaemon: Sendable {
     daemonFile = daemon?.configurationFile
     release = { .ofThisMachine(running: daemon) }
     reasonForNoCluster = Self.reasonForNoCluster(daemon, for: store)
-    #if Runtime
-    cluster = reasonForNoCluster == nil ? LocalCluster() : nil
-    #else
-    cluster = nil
-    #endif
+    cluster = reasonForNoCluster == nil ? LocalCluster.ofThisMachine() : nil
     hasUnaskedDaemon = cluster == nil && LocalDaemonProcess.mayUse(store, daemon)
     isFileOfStoppedDaemon =
       LocalDaemonProcess.isStopped(daemon) && LocalDaemonProcess.startsWith(store.file)
@@ -98,7 +94,9 @@ package struct StoreAndDaemon: Sendable {
   private static func reasonForNoCluster(
     _ daemon: LocalDaemonProcess?, for store: ConfigurationStore
   ) -> String? {
-    #if Runtime
+    guard RuntimeTrait.isEnabled else {
+      return "this build of corosync-edit can't connect to corosync"
+    }
     guard let daemon else {
       if DaemonProcess.isHidden() {
         return "only root can query the running corosync; run the command with sudo"
@@ -107,9 +105,6 @@ package struct StoreAndDaemon: Sendable {
     }
     if daemon.uses(store) { return nil }
     return "the running corosync uses \(daemon.configurationFile), not this file"
-    #else
-    return "this build of corosync-edit can't connect to corosync"
-    #endif
   }
 
   /// True if this machine's corosync uses the file, or will use it when it starts.

@@ -20,12 +20,8 @@ extension ChangeGuard {
 
   /// Watches over a change in the journal of `live`.
   static func watch(over id: EntryID, in live: StoreAndDaemon) throws {
-    #if Runtime
     // The daemon may be down at the moment, but this is still its file.
-    let cluster = live.cluster ?? LocalCluster()
-    #else
-    guard let cluster = live.cluster else { return }
-    #endif
+    guard let cluster = live.cluster ?? LocalCluster.ofThisMachine() else { return }
     var options = live.allowingForTimers(EditOptions(reachingFrom: live.machine))
     options.nodeSetup.machine = live.machine
     let context = SafeEditor(
@@ -135,8 +131,9 @@ extension StoreAndDaemon {
   /// The state of the process does not show this: an agent that hangs sleeps just like one that
   /// waits for work.
   private static func isLeftBehind(_ entry: JournalEntry, in journal: Journal) -> Bool {
-    #if Runtime
-    guard entry.process.command == ChangeGuard.agentCommand else { return false }
+    guard entry.process.command == ChangeGuard.agentCommand,
+      let cluster = LocalCluster.ofThisMachine()
+    else { return false }
 
     var status = stat()
     guard stat(entry.file.string, &status) == 0 else { return false }
@@ -145,12 +142,9 @@ extension StoreAndDaemon {
 
     guard let bytes = try? FileReader.read(entry.file.string) else { return false }
     let hasNewContent = bytes == (try? journal.newBytes(of: entry.id))
-    guard hasNewContent, let state = try? LocalCluster().state(within: .seconds(2)) else {
+    guard hasNewContent, let state = try? cluster.state(within: .seconds(2)) else {
       return false
     }
     return GuardRule(entry, file: .new, state).doesMemberRunRollback
-    #else
-    return false
-    #endif
   }
 }

@@ -202,14 +202,10 @@ extension ChangeGuard {
 
   /// True if corosync now runs with another file, and so will never load this one.
   private var daemonUsesOtherFile: Bool {
-    #if Runtime
     guard cluster is LocalCluster, let path = LocalDaemonProcess.find()?.realPath else {
       return false
     }
     return path != entry.file
-    #else
-    return false
-    #endif
   }
 }
 

@@ -284,7 +284,7 @@ struct ContentLoader: ReadsLocalNode {
     -> NewLinkTrial?
   {
     if perChange.acceptsDeadLinks { return nil }
-    return .init(
+    return NewLinkTrial.run(
       of: configuration, on: cluster, before: before, now: now, isOfProxmox: store.isOfProxmox)
   }
 

@@ -4,8 +4,8 @@ extension SafeEditor {
   /// Returns the settings that this node's daemon uses; nil if no running daemon uses the file.
   package func runningLinkSelection() throws -> LinkSelection? {
     guard let cluster else { return nil }
-    let running = try RunningConfiguration(
-      of: cluster, release: options.release, within: LocalDaemonProcess.askLimit)
+    let running = try RunningConfiguration.read(
+      from: cluster, release: options.release, within: LocalDaemonProcess.askLimit)
     // The map shows a reloaded mode as if it were in use. Only root can read the journal, which
     // has the former one.
     let pending = try? pendingRestart()

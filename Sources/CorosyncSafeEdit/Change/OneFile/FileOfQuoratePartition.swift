@@ -16,7 +16,9 @@ struct FileOfQuoratePartition: UsesEditContext {
   /// Returns nil unless a request is for a stopped node whose cluster has a quorate partition.
   ///
   /// Throws if there is such a partition, and the node can't get its file.
-  init?(for request: EditRequest, _ context: EditContext) throws(SafeEditError) {
+  static func find(for request: EditRequest, _ context: EditContext) throws(SafeEditError)
+    -> FileOfQuoratePartition?
+  {
     // On Proxmox VE, pmxcfs brings the file to the node.
     guard context.preparesStartOfNode, !context.store.isOfProxmox, request.namesOnlySettings,
       let reach = context.reachOfStoppedNode
@@ -27,20 +29,21 @@ struct FileOfQuoratePartition: UsesEditContext {
     else { return nil }
     let destinations = wanted.nodesBesidesThisMachine.map { reach.destination(of: $0) }
     let (machines, unreachable) = reach.machinesWithoutPassword(at: destinations).valuesAndErrors()
-    members = machines.filter { machine in
+    let members = machines.filter { machine in
       machine.report.cluster?.isQuorate == true && !machine.report.hasAndRunsExample
     }
     guard let first = members.first else { return nil }
-    self.context = context
-    file = context.configuration(first.report.bytes)
+    let found = FileOfQuoratePartition(
+      context: context, members: members, file: context.configuration(first.report.bytes))
 
-    try requireAllMembers(besides: unreachable)
-    let isAlreadyHere = live.document.bytes == bytes
+    try found.requireAllMembers(besides: unreachable)
+    let isAlreadyHere = live.document.bytes == found.bytes
     // An open change or job would also explain the differences that the later checks find.
-    if !isAlreadyHere { try requireNoOpenWork() }
-    try requireThatAllRunFile()
-    try requireSettings(of: request)
-    try requireThatNodeCanJoin()
+    if !isAlreadyHere { try found.requireNoOpenWork() }
+    try found.requireThatAllRunFile()
+    try found.requireSettings(of: request)
+    try found.requireThatNodeCanJoin()
+    return found
   }
 
   var bytes: [UInt8] { file.document.bytes }

@@ -13,9 +13,10 @@ struct DeviceReadiness {
   private(set) var withCertificates: Set<String> = []
 
   /// Asks the nodes, unless there is no ssh or the file is not that of this machine's corosync.
-  init(of change: ReviewedChange) {
+  static func ask(about change: ReviewedChange) -> DeviceReadiness {
+    var readiness = DeviceReadiness()
     guard change.isLoaded || change.localNode.setup.isFileOfStoppedDaemon, var reach = change.reach
-    else { return }
+    else { return readiness }
     // A shorter list is not worth a prompt for a password.
     reach.isInteractive = false
     let own = change.state?.localNode ?? ThisMachine().node(in: change.new)?.id?.value
@@ -25,13 +26,14 @@ struct DeviceReadiness {
     let states = machines.states(MachineState.Request(services: [.device]))
     for case (let machine, .success(let state)) in zip(machines, states)
     where state[.device].isInstalled {
-      withPackage.insert(machine.label)
+      readiness.withPackage.insert(machine.label)
     }
-    guard let cluster = change.new.totem.clusterName?.value else { return }
+    guard let cluster = change.new.totem.clusterName?.value else { return readiness }
     let answers = machines.answers(to: .machine(.device(.readCertificates(cluster: cluster))))
     for case (let machine, .success(.output(let chain))) in zip(machines, answers)
     where !chain.isEmpty {
-      withCertificates.insert(machine.label)
+      readiness.withCertificates.insert(machine.label)
     }
+    return readiness
   }
 }

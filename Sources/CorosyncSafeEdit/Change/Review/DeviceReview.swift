@@ -93,7 +93,7 @@ extension DeviceReview {
   private func prerequisites(of device: QuorumDevice) -> [ShownPlan.Tasks] {
     guard let host = device.net.host?.value else { return [] }
     let nodes = change.new.nodes.map(\.label)
-    let readiness = DeviceReadiness(of: change)
+    let readiness = DeviceReadiness.ask(about: change)
     var tasks: [ShownPlan.Tasks] = []
     let withoutPackage = nodes.filter { !readiness.withPackage.contains($0) }
     if nodes.isEmpty || !withoutPackage.isEmpty {

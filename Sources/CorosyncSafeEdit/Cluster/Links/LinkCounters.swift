@@ -29,11 +29,7 @@ extension ClusterRuntime {
   package func linkCounters(
     of configuration: Configuration, waiting limit: Duration = LocalDaemonProcess.askLimit
   ) -> [LinkCounters] {
-    #if Runtime
-    return (try? (self as? LocalCluster)?.linkCounters(of: configuration, within: limit)) ?? []
-    #else
-    return []
-    #endif
+    (try? (self as? LocalCluster)?.linkCounters(of: configuration, within: limit)) ?? []
   }
 }
 
@@ -45,7 +41,6 @@ extension ClusterState {
   }
 }
 
-#if Runtime
 extension LocalCluster {
   /// Returns the counters of the links to those nodes of a file that corosync knows.
   func linkCounters(
@@ -90,4 +85,3 @@ extension LocalCluster {
     return counters
   }
 }
-#endif

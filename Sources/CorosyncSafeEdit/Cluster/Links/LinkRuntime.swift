@@ -38,10 +38,8 @@ extension ClusterState {
   }
 }
 
-#if Runtime
 extension LocalCluster: LinkRuntime {
   func links(to node: NodeID, within limit: Duration) throws(RuntimeError) -> [ClusterState.Link] {
     try links(to: node, until: .now + limit)
   }
 }
-#endif

@@ -1,4 +1,3 @@
-#if Runtime
 import CorosyncConf
 import CorosyncRuntime
 import CorosyncStore
@@ -23,7 +22,7 @@ final class LinkWatcher {
   /// The time limit of questions that corosync does not answer while it synchronizes.
   private static let answerLimit = Duration.seconds(2)
 
-  private let cluster = LocalCluster()
+  private let cluster: LocalCluster
   private let configuration: Configuration
 
   /// The last reading of corosync's counters; empty if it did not answer.
@@ -37,7 +36,7 @@ final class LinkWatcher {
   private var interfaces: [String: (name: String, listener: ARPListener?)] = [:]
 
   /// The process id of corosync; nil if it does not run.
-  private let process = LocalDaemonProcess.find()?.processID
+  private let process: Int32?
 
   /// The time for which corosync has not been able to run, and the longest such time.
   private var stall = Duration.zero
@@ -46,24 +45,38 @@ final class LinkWatcher {
   /// True if corosync was too busy for the last question; any other failure is no sign of that.
   private var isDaemonBusy = false
 
-  /// Prepares the watch of the paths from the node `local`.
+  /// Reads the counters and opens the sockets for the paths from the node `local`; returns nil in a
+  /// build that can't connect to corosync.
   ///
   /// `resolve` gives the address of a value in the file, for when corosync tells none.
-  init(
+  static func start(
     _ configuration: Configuration, from local: NodeID,
     resolve: (String) -> IPAddress? = { IPAddress($0) }
+  ) -> LinkWatcher? {
+    guard let cluster = LocalCluster.ofThisMachine() else { return nil }
+    let process = LocalDaemonProcess.find()?.processID
+    let counters = (try? cluster.linkCounters(of: configuration, within: answerLimit)) ?? []
+    let watcher = LinkWatcher(configuration, on: cluster, process: process, counters: counters)
+    // If corosync reports no links, the file says which paths there are.
+    if counters.isEmpty { watcher.paths = watcher.pathsInFile(from: local, resolve: resolve) }
+    watcher.openSockets()
+    return watcher
+  }
+
+  private init(
+    _ configuration: Configuration, on cluster: LocalCluster, process: Int32?,
+    counters: [LinkCounters]
   ) {
     self.configuration = configuration
-    counters = (try? cluster.linkCounters(of: configuration, within: Self.answerLimit)) ?? []
+    self.cluster = cluster
+    self.process = process
+    self.counters = counters
     paths = counters.map(\.link).map { link in
       PathSample(
         peer: link.peer.rawValue, link: link.number.rawValue,
         localAddress: link.localAddress?.description,
         remoteAddress: link.remoteAddress?.description)
     }
-    // If corosync reports no links, the file says which paths there are.
-    if paths.isEmpty { paths = pathsInFile(from: local, resolve: resolve) }
-    openSockets()
   }
 
   private func pathsInFile(from local: NodeID, resolve: (String) -> IPAddress?) -> [PathSample] {
@@ -368,4 +381,3 @@ extension PathSample {
     }
   }
 }
-#endif

@@ -29,27 +29,23 @@ struct NewLinkTrial {
 
   /// Tries the links of a configuration that corosync has just loaded; nil if it has no new ones,
   /// or if `cluster` is not a daemon of this machine.
-  init?(
+  static func run(
     of configuration: Configuration, on cluster: any ClusterRuntime, before: ClusterState?,
     now: ClusterState?, isOfProxmox: Bool
-  ) {
-    #if Runtime
+  ) -> NewLinkTrial? {
     guard let before, let now, cluster is LocalCluster else { return nil }
     let addsLink = !Set(configuration.links).isSubset(of: before.links.map(\.number))
     guard configuration.totem.transport == .knet, addsLink else { return nil }
     let hasUnprovenPath = now.links.contains { !$0.isConnected || before.isNew($0) }
-    guard hasUnprovenPath else { return nil }
-    // Only trouble on a new path that works makes the watch last longer.
-    let watcher = LinkWatcher(configuration, from: before.localNode)
+    guard hasUnprovenPath, let watcher = LinkWatcher.start(configuration, from: before.localNode)
+    else { return nil }
     func trial(of paths: [PathSample]) -> NewLinkTrial {
       NewLinkTrial(paths, of: configuration, before: before, isOfProxmox: isOfProxmox)
     }
+    // Only trouble on a new path that works makes the watch last longer.
     let first = trial(of: watcher.watch { before.isNew($0) && $0.works }.paths)
     let needsMorePings = first.losses.isInDoubt && first.faults.isEmpty
-    self = needsMorePings ? trial(of: watcher.watchOnceMore()) : first
-    #else
-    return nil
-    #endif
+    return needsMorePings ? trial(of: watcher.watchOnceMore()) : first
   }
 
   /// The reasons not to rely on the new links; empty if there are none.

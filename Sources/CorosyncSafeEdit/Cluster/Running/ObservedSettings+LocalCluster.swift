@@ -1,4 +1,3 @@
-#if Runtime
 import CorosyncConf
 import CorosyncRuntime
 import CorosyncStore
@@ -105,4 +104,3 @@ extension LocalCluster {
     return KnetTraffic(statistics, from: local)
   }
 }
-#endif

@@ -63,23 +63,26 @@ struct ObservedSettings: Codable, Hashable, Sendable {
 
 extension ObservedSettings {
   /// Asks a daemon; `keys` is what is left of its map.
-  init(of daemon: any ClusterRuntime, besides keys: Configuration, within limit: Duration)
-    throws(RuntimeError)
+  static func read(
+    from daemon: any ClusterRuntime, besides keys: Configuration, within limit: Duration
+  )
+    throws(RuntimeError) -> ObservedSettings
   {
+    var observed = ObservedSettings()
     let state = try daemon.state(within: limit)
-    for member in state.joined { nodes[member.id.rawValue] = Node() }
-    addAddresses(of: state.links, from: state.localNode)
+    for member in state.joined { observed.nodes[member.id.rawValue] = Node() }
+    observed.addAddresses(of: state.links, from: state.localNode)
     for setting in keys.runtimeSettings.settings {
-      totem[String(setting.name)] = try daemon.value(of: setting.key, within: limit)?.description
+      let value = try daemon.value(of: setting.key, within: limit)
+      observed.totem[String(setting.name)] = value?.description
     }
     if let status = try daemon.runningQuorum() {
-      quorum = try Quorum(status, of: daemon, within: limit)
+      observed.quorum = try Quorum.read(from: daemon, with: status, within: limit)
     }
-    #if Runtime
     if let daemon = daemon as? LocalCluster {
-      try addDetails(of: daemon, state, besides: keys, within: limit)
+      try observed.addDetails(of: daemon, state, besides: keys, within: limit)
     }
-    #endif
+    return observed
   }
 
   /// Notes the addresses at both ends of links, for the nodes that are known.
@@ -97,20 +100,23 @@ extension ObservedSettings {
 }
 
 extension ObservedSettings.Quorum {
-  fileprivate init(_ status: QuorumStatus, of daemon: any ClusterRuntime, within limit: Duration)
-    throws(RuntimeError)
+  fileprivate static func read(
+    from daemon: any ClusterRuntime, with status: QuorumStatus, within limit: Duration
+  )
+    throws(RuntimeError) -> Self
   {
     // `ev_barrier` keeps the expected votes that `last_man_standing` lowers.
     let barrier = try daemon.value(of: "runtime.votequorum.ev_barrier", within: limit)?.unsigned
     let type = try daemon.value(of: "runtime.votequorum.atb_type", within: limit)?.unsigned
-    self.init(
+    var quorum = Self(
       expectedVotes: barrier.map(UInt32.init(clamping:)) ?? status.expectedVotes,
       deviceVotes: status.deviceVotes, twoNode: status.flags.contains(.twoNode),
       waitForAll: status.flags.contains(.waitForAll),
       lastManStanding: status.flags.contains(.lastManStanding),
       allowDownscale: status.flags.contains(.allowDownscale))
     if status.flags.contains(.autoTieBreaker) {
-      tieBreaker = type.flatMap(TieBreaker.init(rawValue:)) ?? .lowest
+      quorum.tieBreaker = type.flatMap(TieBreaker.init(rawValue:)) ?? .lowest
     }
+    return quorum
   }
 }

@@ -50,35 +50,41 @@ struct RunningConfiguration {
   var configuration: Configuration { recovered?.configuration ?? keysFromFile }
 
   /// Reads the keys of this node's daemon.
-  init(of daemon: any ClusterRuntime, release: Release, within limit: Duration) throws(RuntimeError)
+  static func read(from daemon: any ClusterRuntime, release: Release, within limit: Duration)
+    throws(RuntimeError) -> RunningConfiguration
   {
-    map = try daemon.configuration(within: limit)
-    keys = Configuration(cmap: map, release: release, withUsers: true)
-    runTimeVotes = RunTimeVotes(in: keys)
-    if map[Self.positionKey] == nil {
+    let map = try daemon.configuration(within: limit)
+    let keys = Configuration(cmap: map, release: release, withUsers: true)
+    var isDamaged = false
+    if map[positionKey] == nil {
       // A refused reload has deleted the key, or the daemon's file does not list its own node. The
       // status of the last reload tells which.
-      let status = try daemon.value(of: "config.reload_status", within: limit)
-      if let status {
-        isDamaged = status != Self.accepted
+      if let status = try daemon.value(of: "config.reload_status", within: limit) {
+        isDamaged = status != accepted
       } else {
         // Without a status, the key counts as deleted if there is a nodelist.
         isDamaged = !keys.nodes.isEmpty
       }
-    } else {
-      isDamaged = false
     }
-    observed = isDamaged ? try ObservedSettings(of: daemon, besides: keys, within: limit) : nil
-    recoverKeys(names: [:], refused: nil)
+    let observed =
+      isDamaged ? try ObservedSettings.read(from: daemon, besides: keys, within: limit) : nil
+    return RunningConfiguration(keys, map: map, isDamaged: isDamaged, observed: observed)
   }
 
   /// Takes the keys that another node has sent.
   init(_ keys: Configuration, isDamaged: Bool, observed: ObservedSettings?) {
+    let map = Dictionary(keepingFirst: keys.projection.entries.map { ($0.key, $0.value) })
+    self.init(keys, map: map, isDamaged: isDamaged, observed: observed)
+  }
+
+  private init(
+    _ keys: Configuration, map: [CmapKey: CmapValue], isDamaged: Bool, observed: ObservedSettings?
+  ) {
     self.keys = keys
+    self.map = map
     self.isDamaged = isDamaged
     self.observed = observed
     runTimeVotes = RunTimeVotes(in: keys)
-    map = Dictionary(keepingFirst: keys.projection.entries.map { ($0.key, $0.value) })
     recoverKeys(names: [:], refused: nil)
   }
 

@@ -7,13 +7,11 @@ protocol VoteRuntime: Sendable {
   func votes(of node: NodeID, within limit: Duration) throws(RuntimeError) -> NodeVotes?
 }
 
-#if Runtime
 extension LocalCluster: VoteRuntime {
   func votes(of node: NodeID, within limit: Duration) throws(RuntimeError) -> NodeVotes? {
     try daemon.votes(of: node.rawValue, within: limit)
   }
 }
-#endif
 
 /// The votes and quorum options that the members run, whatever their files say.
 struct RunningVotes {

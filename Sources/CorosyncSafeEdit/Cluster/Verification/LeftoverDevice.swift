@@ -22,7 +22,6 @@ package enum LeftoverDevice {
 
   /// Unregisters the device of a dead corosync-qdevice on this node; returns false if there is none.
   static func unregister(from daemon: (any ClusterRuntime)?) throws(RuntimeError) -> Bool {
-    #if Runtime
     let limit = LocalDaemonProcess.askLimit
     guard let cluster = daemon as? LocalCluster, let status = try cluster.runningQuorum() else {
       return false
@@ -32,8 +31,5 @@ package enum LeftoverDevice {
     let isConfigured = try cluster.value(of: "quorum.device.model", within: limit) != nil
     if isConfigured { return false }
     return try cluster.daemon.unregisterDevice(named: name, within: limit)
-    #else
-    return false
-    #endif
   }
 }

@@ -50,9 +50,9 @@ package struct JoinFailureReasons: Sendable {
 
 extension Diagnosis {
   /// Diagnoses the cluster as it is at this moment; throws if this machine can't be read.
-  init(atAGlanceBy reach: NodeReach?, state: FilePath) throws(Objection) {
+  static func atAGlance(by reach: NodeReach?, state: FilePath) throws(Objection) -> Diagnosis {
     let surveyor = Surveyor(withoutPasswords: reach, state: state)
-    self.init(try surveyor.glance(), here: surveyor.here)
+    return Diagnosis(try surveyor.glance(), here: surveyor.here)
   }
 }
 
@@ -69,7 +69,7 @@ extension SafeEditor {
     let alone = SurveyedMachine(alone: machine)
     // A program that links the library can check its own machine without `corosync-edit`.
     let diagnosis =
-      (try? Diagnosis(atAGlanceBy: options.reach, state: store.journal.directory.path))
+      (try? Diagnosis.atAGlance(by: options.reach, state: store.journal.directory.path))
       ?? Diagnosis(Survey(machines: [], unreachable: [], partlyRead: [alone]), here: alone.label)
     return diagnosis.here.flatMap { JoinFailureReasons(of: $0, in: diagnosis) }
   }

@@ -41,37 +41,48 @@ package struct ClusterStatus {
 
   private let unfinishedWork: UnfinishedWork?
 
+  private init(
+    of cluster: FileWithClusterState, removedNames: [NodeID: String], workloads: [String],
+    unfinishedWork: UnfinishedWork?
+  ) {
+    self.cluster = cluster
+    self.removedNames = removedNames
+    self.workloads = workloads
+    self.unfinishedWork = unfinishedWork
+    running = cluster.state.map { RunningCluster($0, cluster.configuration) }
+  }
+
   /// Collects the status with the editor of the cluster's file.
   ///
   /// `asksMembers` asks the other members for their states. `investigates` looks for the reason
   /// why no corosync runs here, and for the members that need a restart like this one.
-  package init(
+  package static func collect(
     of cluster: FileWithClusterState, by editor: SafeEditor, workloads: () -> Workloads,
     unfinishedWork: UnfinishedWork? = nil, asksMembers: Bool, investigates: Bool
-  ) throws(SafeEditError) {
-    self.unfinishedWork = unfinishedWork
-    self.cluster = cluster
-    running = cluster.state.map { RunningCluster($0, cluster.configuration) }
-    removedNames = editor.removedNames(in: cluster)
-    self.workloads = running == nil ? [] : workloads().descriptions
+  ) throws(SafeEditError) -> ClusterStatus {
+    let isRunning = cluster.state != nil
+    var status = ClusterStatus(
+      of: cluster, removedNames: editor.removedNames(in: cluster),
+      workloads: isRunning ? workloads().descriptions : [], unfinishedWork: unfinishedWork)
     let ownKeys = try editor.pendingRestarts().keys
     if let own = cluster.configuration.node(cluster.state?.localNode), !ownKeys.isEmpty {
-      pendingRestarts = [(own.label, ownKeys)]
+      status.pendingRestarts = [(own.label, ownKeys)]
     }
     // The rest of the status stands even if the running file can't be established.
-    let loaded = running == nil ? nil : try? editor.silentFinder.ownContent()
-    if let loaded { compareFile(with: loaded, pendingKeys: ownKeys) }
-    try addVotes(of: loaded?.file ?? cluster.configuration, by: editor)
+    let loaded = isRunning ? try? editor.silentFinder.ownContent() : nil
+    if let loaded { status.compareFile(with: loaded, pendingKeys: ownKeys) }
+    try status.addVotes(of: loaded?.file ?? cluster.configuration, by: editor)
 
-    let reportedRestarts = asksMembers ? try askOtherNodes(by: editor) : []
-    restartNeeded = pendingRestarts.map(\.node) + reportedRestarts
+    let reportedRestarts = asksMembers ? try status.askOtherNodes(by: editor) : []
+    status.restartNeeded = status.pendingRestarts.map(\.node) + reportedRestarts
     // Asking the members for their pending keys takes time, so it is done only if there is a sign
     // of some.
     let othersLikelyNeedRestart = investigates && !ownKeys.isEmpty
     if let state = cluster.state, othersLikelyNeedRestart || !reportedRestarts.isEmpty {
-      addPendingRestarts(ofOthersIn: state, editor.context.members)
+      status.addPendingRestarts(ofOthersIn: state, editor.context.members)
     }
-    if investigates, running == nil { joinCheck = try editor.joinCheck() }
+    if investigates, !isRunning { status.joinCheck = try editor.joinCheck() }
+    return status
   }
 
   /// Notes the differences between the file and what corosync runs that matter for a restart.

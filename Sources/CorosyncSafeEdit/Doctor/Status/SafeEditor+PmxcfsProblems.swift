@@ -59,7 +59,7 @@ extension SafeEditor {
   /// Leaves out the members that only add a vote, and have no pmxcfs on purpose.
   private func proxmoxNodes(among labels: [String]) -> [String] {
     let survey = options.reach.flatMap {
-      try? Diagnosis(atAGlanceBy: $0, state: store.journal.directory.path).survey
+      try? Diagnosis.atAGlance(by: $0, state: store.journal.directory.path).survey
     }
     return labels.filter { label in
       if let machine = survey?[label] { return machine.facts.proxmox != nil }

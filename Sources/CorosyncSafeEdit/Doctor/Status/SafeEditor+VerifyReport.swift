@@ -99,7 +99,7 @@ extension SafeEditor {
     let reach = askingMachines && !nodes.isEmpty ? options.reach : nil
     // The nodes are reported as offline even if no reason can be found.
     let diagnosis = reach.flatMap {
-      try? Diagnosis(atAGlanceBy: $0, state: store.journal.directory.path)
+      try? Diagnosis.atAGlance(by: $0, state: store.journal.directory.path)
     }
     return nodes.map(\.label).map { label in
       let check = diagnosis.flatMap { JoinFailureReasons(of: label, in: $0) }

@@ -7,33 +7,27 @@ import FoundationEssentials
 extension MachineDiagnostics {
   /// Returns the keys of the running corosync if they contradict the file, and otherwise the file.
   static func loadedConfiguration(insteadOf file: Configuration?) -> Configuration? {
-    #if Runtime
-    let running = try? RunningConfiguration(
-      of: LocalCluster(), release: .newest, within: .seconds(2))
-    if let running {
-      let match = file.map(running.match) ?? .different
-      if match == .different { return running.configuration }
-    }
-    #endif
-    return file
+    guard let cluster = LocalCluster.ofThisMachine(),
+      let running = try? RunningConfiguration.read(
+        from: cluster, release: .newest, within: .seconds(2))
+    else { return file }
+    let match = file.map(running.match) ?? .different
+    return match == .different ? running.configuration : file
   }
 
   /// Watches the links for some seconds; returns nil if the local node is unknown.
   static func watch(
     _ file: Configuration, from node: NodeID?, _ names: [String: [String]]
   ) -> LinkMeasurement? {
-    #if Runtime
-    let node = node ?? (try? LocalCluster().state(within: LocalDaemonProcess.askLimit))?.localNode
-    let watcher = node.map { LinkWatcher(file, from: $0, resolve: names.address) }
+    let cluster = LocalCluster.ofThisMachine()
+    let node = node ?? (try? cluster?.state(within: LocalDaemonProcess.askLimit))?.localNode
+    let watcher = node.flatMap { LinkWatcher.start(file, from: $0, resolve: names.address) }
     return watcher?.watch(hadTrouble: {
       // Trouble in the log of the last minute makes the watch last longer.
       let log = MachineEventLog.here(
         since: LocalDateTime(seconds: LocalDateTime.now.seconds - 60), file.logging.settings)
       return log.events.contains { [.retransmits, .tokenLate, .linkDown].contains($0.kind) }
     })
-    #else
-    return nil
-    #endif
   }
 
   /// Reads what only a corosync that answers can tell, and adds the workloads to the machine.
@@ -129,8 +123,8 @@ extension MachineDiagnostics {
 extension MachineDiagnostics.QuorumOfDaemon {
   /// Returns the state that the corosync of this machine reports; nil in a build that can't ask it.
   fileprivate static func here() throws(RuntimeError) -> Self? {
-    #if Runtime
-    guard let status = try LocalCluster().runningQuorum() else { return Self(quorum: nil) }
+    guard let cluster = LocalCluster.ofThisMachine() else { return nil }
+    guard let status = try cluster.runningQuorum() else { return Self(quorum: nil) }
     let lacksQuorumDespiteVotes = !status.isQuorate && status.totalVotes >= status.quorum
     let quorum = MachineDiagnostics.Quorum(
       isQuorate: status.isQuorate, votes: status.totalVotes, expected: status.highestExpectedVotes,
@@ -139,8 +133,5 @@ extension MachineDiagnostics.QuorumOfDaemon {
       device: ClusterState.DeviceVote(status.flags).rawValue,
       hasIdleDevice: LeftoverDevice.isRegistered(in: status))
     return Self(quorum: quorum)
-    #else
-    return nil
-    #endif
   }
 }

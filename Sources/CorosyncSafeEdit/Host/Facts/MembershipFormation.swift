@@ -29,12 +29,11 @@ final class MembershipFormation: Sendable {
 
   /// The list of members shows a lost node only at the end, but the token stops at once.
   private static var isInProgress: Bool {
-    #if Runtime
     // Without a process, there is nothing to wait for.
-    guard LocalDaemonProcess.find() != nil else { return false }
-    let daemon = CorosyncDaemon()
+    guard let daemon = RuntimeTrait.daemon(), LocalDaemonProcess.find() != nil else { return false }
     do throws(RuntimeError) {
-      let hold = try daemon.value(of: "runtime.config.totem.hold", within: answerLimit)
+      let hold = try daemon.value(
+        of: "runtime.config.totem.hold", in: .configuration, within: answerLimit)
       let silence = try daemon.value(
         of: "stats.srp.time_since_token_last_received", in: .statistics, within: answerLimit)
       guard let hold = hold?.unsigned, let silence = silence?.unsigned else { return false }
@@ -42,8 +41,5 @@ final class MembershipFormation: Sendable {
     } catch {
       return error.isOfBusyDaemon
     }
-    #else
-    return false
-    #endif
   }
 }

@@ -1,7 +1,5 @@
-#if Runtime
 import CorosyncConf
 import CorosyncStore
-import Glibc
 import Synchronization
 
 /// Calls getnameinfo(3) with a time limit, and remembers the results.
@@ -25,22 +23,11 @@ final class ReverseResolver: Sendable {
     if let lookup = known.withLock({ $0[address] }) { return lookup }
     let finished = TimeLimitedCall.run(within: timeLimit) {
       let start = ContinuousClock.now
-      let name = Self.name(of: address)
+      let name = NameService.name(of: address)
       return ReverseLookup(finding: name, after: ContinuousClock.now - start)
     }
     let lookup = finished ?? ReverseLookup(finding: nil, after: timeLimit)
     known.withLock { $0[address] = lookup }
     return lookup
   }
-
-  private static func name(of address: IPAddress) -> String? {
-    var name = [CChar](repeating: 0, count: Int(NI_MAXHOST))
-    let status = address.withSocketAddress { socket, size in
-      getnameinfo(socket, size, &name, socklen_t(NI_MAXHOST), nil, 0, NI_NAMEREQD)
-    }
-    guard status == 0 else { return nil }
-    return String(
-      decoding: name.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
-  }
 }
-#endif

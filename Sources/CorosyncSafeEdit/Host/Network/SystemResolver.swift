@@ -1,6 +1,6 @@
 package import CorosyncConf
+import CorosyncRuntime
 import CorosyncStore
-import Glibc
 import Synchronization
 
 extension Resolver {
@@ -16,7 +16,7 @@ extension Resolver {
 
   /// Returns such a resolver that gives up each lookup after a time; nil for the usual one.
   static func system(within limit: Duration?) -> Resolver? {
-    #if Runtime
+    guard RuntimeTrait.isEnabled else { return nil }
     let system = SystemResolver(timeLimit: limit ?? usualTimeLimit)
     var resolver = Resolver(timed: { system.lookups(of: $0, family: $1) })
     resolver.nameServers = { ResolverSettings().nameServers }
@@ -25,9 +25,6 @@ extension Resolver {
       name: hostName(), addresses: { NetworkInterface.addresses() },
       reverseLookups: { reverse.lookups(of: $0) })
     return resolver
-    #else
-    return nil
-    #endif
   }
 
   /// True if the text is a host name, and this program can look it up.
@@ -39,7 +36,6 @@ extension Resolver {
   }
 }
 
-#if Runtime
 /// Calls getaddrinfo(3) with a time limit, and remembers the results.
 private final class SystemResolver: Sendable {
   private struct Question: Hashable {
@@ -86,7 +82,7 @@ private final class SystemResolver: Sendable {
     }
     let lookup = TimeLimitedCall.run(within: timeLimit) {
       let start = ContinuousClock.now
-      let answer = Self.answer(to: question)
+      let answer = NameService.addresses(of: question.name, family: question.family)
       let duration = ContinuousClock.now - start
       let settings = ResolverSettings()
       // While the name servers are down, the system may make up an answer, which must not count.
@@ -100,27 +96,7 @@ private final class SystemResolver: Sendable {
     if timeLimit >= Resolver.usualTimeLimit { Self.timeouts.withLock { $0[question.name] = .now } }
     return timeout
   }
-
-  private static func answer(to question: Question) -> HostLookup.Answer {
-    var hints = addrinfo()
-    hints.ai_socktype = Int32(SOCK_DGRAM.rawValue)
-    hints.ai_family =
-      switch question.family {
-      case .v4: AF_INET
-      case .v6: AF_INET6
-      case nil: AF_UNSPEC
-      }
-    var first: UnsafeMutablePointer<addrinfo>?
-    let status = getaddrinfo(question.name, nil, &hints, &first)
-    if [EAI_AGAIN, EAI_FAIL, EAI_MEMORY, EAI_SYSTEM].contains(status) { return .noAnswer }
-    guard status == 0, let first else { return .noSuchName }
-    defer { freeaddrinfo(first) }
-    let addresses = sequence(first: first, next: \.pointee.ai_next)
-      .compactMap { IPAddress(socket: $0.pointee.ai_addr) }.uniqued()
-    return HostLookup(finding: addresses).answer
-  }
 }
-#endif
 
 extension Document {
   /// Parses a file that is in use on a cluster node, with the nodeids that corosync derives.

@@ -10,13 +10,6 @@ package struct LocalDaemonProcess: Sendable {
   /// The time limit of each question to the daemon.
   package static let askLimit = Duration.seconds(10)
 
-  /// False in a build without the trait `Runtime`.
-  #if Runtime
-  static let canBeAsked = true
-  #else
-  static let canBeAsked = false
-  #endif
-
   /// The path of the file that the daemon reads.
   package let configurationFile: String
   let processID: Int32

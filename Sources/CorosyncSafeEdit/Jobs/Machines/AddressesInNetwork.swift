@@ -68,31 +68,36 @@ package struct AddressesInNetwork {
 
 extension AddressesInNetwork {
   /// Asks all machines that answer; finds nothing unless corosync runs here.
-  package init(_ network: IPNetwork, _ editor: SafeEditor) throws(SafeEditError) {
-    self.init(network: network, live: try editor.liveConfiguration())
-    guard let state = try editor.clusterState() else { return }
+  package static func find(_ network: IPNetwork, _ editor: SafeEditor) throws(SafeEditError)
+    -> AddressesInNetwork
+  {
+    let live = try editor.liveConfiguration()
+    var found = AddressesInNetwork(network: network, live: live)
+    guard let state = try editor.clusterState() else { return found }
     let own = editor.localMachine.addresses
-    machines[state.localNode] = Machine(
+    found.machines[state.localNode] = Machine(
       addresses: own, details: editor.localNode.setup.machine?.network.addresses)
     if state.joined.count > 1 {
       let others = try editor.otherNodes(seesCluster: false)
       for node in others.nodes {
-        machines[node.id] = Machine(addresses: node.addresses, details: node.assignedAddresses)
+        found.machines[node.id] = Machine(
+          addresses: node.addresses, details: node.assignedAddresses)
       }
-      unreachable = others.missing
+      found.unreachable = others.missing
     }
-    offline = live.nodeIDs.subtracting(state.joinedIDs)
-    if !offline.isEmpty, var reach = editor.options.reach {
+    found.offline = live.nodeIDs.subtracting(state.joinedIDs)
+    if !found.offline.isEmpty, var reach = editor.options.reach {
       reach.isInteractive = false
-      let nodes = live.nodes(in: offline)
+      let nodes = live.nodes(in: found.offline)
       for machine in editor.machines(of: nodes, from: state.localNode, by: reach).machines {
         guard let id = nodes.first(where: { $0.label == machine.label })?.id else { continue }
-        machines[id.value] = Machine(
+        found.machines[id.value] = Machine(
           addresses: machine.report.ipAddresses, details: machine.report.assignedAddresses)
       }
     }
-    floating = Set(PacemakerFacts.here()?.floatingAddresses ?? [])
-    alternatives = unusedNetworks(around: own, in: state)
+    found.floating = Set(PacemakerFacts.here()?.floatingAddresses ?? [])
+    found.alternatives = found.unusedNetworks(around: own, in: state)
+    return found
   }
 
   private func unusedNetworks(around own: [IPAddress], in state: ClusterState) -> [IPNetwork] {

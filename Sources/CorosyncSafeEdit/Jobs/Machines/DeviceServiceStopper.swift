@@ -10,15 +10,16 @@ package struct DeviceServiceStopper {
   package let unreachable: [UnreachableNode]
 
   /// Connects to all nodes while the device still votes, apart from those that are being removed.
-  package init(_ editor: SafeEditor, by reach: NodeReach, besides removed: Set<NodeID> = [])
-    throws(SafeEditError)
+  package static func connect(
+    _ editor: SafeEditor, by reach: NodeReach, besides removed: Set<NodeID> = []
+  )
+    throws(SafeEditError) -> DeviceServiceStopper
   {
     let found = try editor.machines(
       of: editor.liveConfiguration().nodes(notIn: removed), from: editor.clusterState()?.localNode,
       by: reach)
-    self.editor = editor
-    machines = found.machines
-    unreachable = found.missing
+    return DeviceServiceStopper(
+      machines: found.machines, editor: editor, unreachable: found.missing)
   }
 
   /// Stops and disables the services, and removes their certificates.

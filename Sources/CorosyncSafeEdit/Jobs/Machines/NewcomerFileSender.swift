@@ -15,11 +15,11 @@ package struct NewcomerFileSender {
   /// Connects to the machine, and checks it before its vote counts.
   ///
   /// Throws ``SafeEditError/objected(_:)`` if it can't join, or if it can't be reached for the key.
-  package init(_ node: AddNode, withKey: Bool, _ editor: SafeEditor, by reach: NodeReach)
-    throws(SafeEditError)
+  package static func connect(
+    to node: AddNode, withKey: Bool, _ editor: SafeEditor, by reach: NodeReach
+  )
+    throws(SafeEditError) -> NewcomerFileSender
   {
-    self.editor = editor
-    self.withKey = withKey
     let addresses = node.addresses.sorted { $0.key < $1.key }.map(\.value)
     let destination = reach.destination(
       label: node.name, id: nil, name: node.name, addresses: addresses)
@@ -27,14 +27,14 @@ package struct NewcomerFileSender {
       at: [destination], from: nil, state: editor.store.journal.directory.path)
     guard let newcomer = found.machines.first else {
       if withKey { throw .objected(found.missing.map(NewcomerPreflight.finding)) }
-      machine = .failure(found.missing[0])
-      return
+      return NewcomerFileSender(
+        machine: .failure(found.missing[0]), editor: editor, withKey: withKey)
     }
     let check = try NewcomerPreflight(
       newcomer, name: node.name, addresses: addresses,
       key: withKey ? editor.ownKeyFile() : nil, forced: editor.options.forced)
     guard check.findings.isEmpty else { throw .objected(check.findings) }
-    machine = .success(newcomer)
+    return NewcomerFileSender(machine: .success(newcomer), editor: editor, withKey: withKey)
   }
 
   /// Sends the files that this node has now.

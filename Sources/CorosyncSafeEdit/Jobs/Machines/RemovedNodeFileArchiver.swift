@@ -8,13 +8,14 @@ package struct RemovedNodeFileArchiver {
   package let unreachable: [UnreachableNode]
 
   /// Connects to the machines before the nodes are removed, while the file has their addresses.
-  package init(_ names: [String], _ editor: SafeEditor, by reach: NodeReach) throws(SafeEditError) {
+  package static func connect(to names: [String], _ editor: SafeEditor, by reach: NodeReach)
+    throws(SafeEditError) -> RemovedNodeFileArchiver
+  {
     let live = try editor.liveConfiguration()
     // The removal itself reports unknown names.
     let ids = names.compactMap { try? live.nodeID(of: $0) }
     let found = editor.machines(of: live.nodes(in: Set(ids)), from: nil, by: reach)
-    machines = found.machines
-    unreachable = found.missing
+    return RemovedNodeFileArchiver(machines: found.machines, unreachable: found.missing)
   }
 
   /// Returns for each machine the new paths of its files, or the reason why it keeps them.

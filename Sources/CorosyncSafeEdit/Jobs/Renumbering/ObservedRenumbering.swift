@@ -52,7 +52,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     }
     var goal = goal(for: plan.edit.candidate)
     goal.awaitsMembers = changesMembers
-    let repair = try PreparedRepair(runner, goal)
+    let repair = try PreparedRepair.prepare(runner, goal)
     // A node that is left out would keep the dead addresses.
     let excluded = nodes.filter { !repair.plan.expectedMembers.contains($0) }
     guard excluded.isEmpty else { throw .objected(repair.reasons(forLeavingOut: excluded)) }
@@ -157,7 +157,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
   private func rejoinOutsiders(with file: Data) throws(SafeEditError) -> RepairOutcome {
     var confirmedRunner = runner
     confirmedRunner.observer = ConfirmedObserver(forPartOfMove: observer)
-    return try PreparedRepair(confirmedRunner, goal(for: configuration(Array(file)))).run()
+    return try PreparedRepair.prepare(confirmedRunner, goal(for: configuration(Array(file)))).run()
   }
 
   private static let unconfirmedStep = Objection(message: "the next step was not confirmed")

@@ -19,7 +19,7 @@ extension JobRunner {
 
   /// Surveys the cluster and plans its repair, without changing anything.
   package func prepareRepair(from node: String?) throws(SafeEditError) -> PreparedRepair {
-    let repair = try PreparedRepair(self, from: node)
+    let repair = try PreparedRepair.prepare(self, from: node)
     if node == nil, let objection = repair.objectionToUndoingEdit { throw .objected([objection]) }
     return repair
   }

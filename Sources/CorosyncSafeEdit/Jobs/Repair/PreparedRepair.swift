@@ -48,17 +48,17 @@ package struct PreparedRepair {
   }
 
   /// Throws if another job is running, or if the plan has a risk that the user has not accepted.
-  init(_ runner: JobRunner, from node: String? = nil, _ goal: RepairGoal = RepairGoal())
-    throws(SafeEditError)
+  static func prepare(
+    _ runner: JobRunner, from node: String? = nil, _ goal: RepairGoal = RepairGoal()
+  )
+    throws(SafeEditError) -> PreparedRepair
   {
     if let node, SSHTarget(node) == nil {
       throw .objected([Objection(Doctor.Failure.invalidNode(node))])
     }
-    self.runner = runner
-    self.goal = goal
     PmxcfsWait.allowForSecondLook()
     let scope = Surveyor.Scope(named: node, followsNamed: true, proposal: goal.file)
-    surveyor = Surveyor(reach: runner.reach, state: runner.state.path, scope)
+    let surveyor = Surveyor(reach: runner.reach, state: runner.state.path, scope)
     let survey: Survey
     do throws(Objection) {
       survey = try surveyor.survey()
@@ -68,23 +68,27 @@ package struct PreparedRepair {
     } catch {
       throw .objected([error])
     }
-    self.goal.forced = runner.options.forcedChecks
-    self.goal.alreadyChecked = runner.options.alreadyChecked
+    var goal = goal
+    goal.forced = runner.options.forcedChecks
+    goal.alreadyChecked = runner.options.alreadyChecked
     // The chosen node is the one after `--from`. If the repair is given a file, as in a move, it is
     // the member whose partition keeps running, or else this node.
     if goal.file == nil {
-      self.goal.choice = surveyor.named
+      goal.choice = surveyor.named
     } else {
-      self.goal.choice = goal.member ?? surveyor.here
+      goal.choice = goal.member ?? surveyor.here
     }
-    diagnosis = Diagnosis(survey, self.goal, named: surveyor.here)
-    let fatalRefusals = testFile()
+    var repair = PreparedRepair(
+      runner: runner, surveyor: surveyor, goal: goal,
+      diagnosis: Diagnosis(survey, goal, named: surveyor.here))
+    let fatalRefusals = repair.testFile()
     // If other machines have refused the file, the plan is made again without them.
-    if !refusals.isEmpty {
-      diagnosis = Diagnosis(withRefusals(survey), self.goal, named: surveyor.here)
+    if !repair.refusals.isEmpty {
+      repair.diagnosis = Diagnosis(repair.withRefusals(survey), goal, named: surveyor.here)
     }
-    let objections = plan.objections + fatalRefusals
+    let objections = repair.plan.objections + fatalRefusals
     guard objections.isEmpty else { throw .objected(objections) }
+    return repair
   }
 
   /// Returns this repair for a command that has no `--from`; throws if the user has to choose.

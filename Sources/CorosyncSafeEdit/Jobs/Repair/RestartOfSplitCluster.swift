@@ -3,8 +3,9 @@ struct RestartOfSplitCluster: PreparedWork {
   private let repair: PreparedRepair
 
   /// Throws if the repair is refused, or if the user would have to choose a configuration.
-  init(_ runner: JobRunner) throws(SafeEditError) {
-    repair = try PreparedRepair(runner, RepairGoal(restartsAll: true)).settled()
+  static func prepare(_ runner: JobRunner) throws(SafeEditError) -> RestartOfSplitCluster {
+    let repair = try PreparedRepair.prepare(runner, RepairGoal(restartsAll: true)).settled()
+    return RestartOfSplitCluster(repair: repair)
   }
 
   var shownPlan: ShownPlan { repair.plan.shown }

@@ -21,7 +21,7 @@ extension ClusterJob {
   /// - Returns: The job; its result is `unchanged` if no node needs it.
   public static func restart(allAtOnce: Bool = false, onlyIfNeeded: Bool = false) -> ClusterJob {
     var job = ClusterJob(subject: "restart") { context throws(StepFailure) in
-      try RestartPlanner(context).plan(allAtOnce: allAtOnce, onlyIfNeeded: onlyIfNeeded)
+      try RestartPlanner.connect(context).plan(allAtOnce: allAtOnce, onlyIfNeeded: onlyIfNeeded)
     }
     job.restartsAllNodes = allAtOnce && !onlyIfNeeded
     return job
@@ -37,7 +37,7 @@ extension ClusterJob {
   static func restart(with content: EditRequest.Content, giving result: Document) -> ClusterJob {
     let checksum = Checksum(result.unversionedBytes).text
     return ClusterJob(subject: "restart with \(checksum)") { context throws(StepFailure) in
-      try RestartPlanner(context).plan(with: content)
+      try RestartPlanner.connect(context).plan(with: content)
     }
   }
 
@@ -49,7 +49,7 @@ extension ClusterJob {
       edit.plan.needsFullStop || edit.plan.restart != nil || !edit.plan.deviceRestart.isEmpty
     guard concernsRestart else { return .restart(onlyIfNeeded: true) }
     return ClusterJob(subject: "restart") { context throws(StepFailure) in
-      try RestartPlanner(context).plan(after: edit)
+      try RestartPlanner.connect(context).plan(after: edit)
     }
   }
 
@@ -63,7 +63,7 @@ extension ClusterJob {
       Configuration(file.document.withContent(Array(job.file))).changes(to: file).isEmpty
     else { return nil }
     return ClusterJob(subject: record.subject) { context throws(StepFailure) in
-      try RestartPlanner(context).plan(with: .candidate(file.document.bytes, base: nil))
+      try RestartPlanner.connect(context).plan(with: .candidate(file.document.bytes, base: nil))
     }
   }
 }

@@ -8,10 +8,11 @@ struct RestartPlanner {
   private let live: Configuration
   private let state: ClusterState
 
-  init(_ context: JobContext) throws(StepFailure) {
-    self.context = context
-    (live, state) = try context.settledCluster()
+  /// Reads the cluster, and connects to its members.
+  static func connect(_ context: JobContext) throws(StepFailure) -> RestartPlanner {
+    let (live, state) = try context.settledCluster()
     try context.reachMembers()
+    return RestartPlanner(context: context, live: live, state: state)
   }
 
   /// Plans a restart with the members' current file.

@@ -11,9 +11,8 @@ struct JobRecordsOfMachines {
   let lost: [(machine: Participant, reason: Objection)]
 
   /// Asks the machines, which become those of the context.
-  init(of machines: [Participant], _ context: JobContext) {
+  static func ask(_ machines: [Participant], _ context: JobContext) -> JobRecordsOfMachines {
     context.machines = machines
-    self.context = context
     let answers = Array(zip(machines, context.look(at: machines)))
     var reached: [ParticipantState] = []
     var lost: [(machine: Participant, reason: Objection)] = []
@@ -23,8 +22,7 @@ struct JobRecordsOfMachines {
       case .failure(let reason): lost.append((machine, reason))
       }
     }
-    self.reached = reached
-    self.lost = lost
+    return JobRecordsOfMachines(context: context, reached: reached, lost: lost)
   }
 
   var records: [JobRecord] { reached.compactMap(\.state.record).filter { !$0.isOfRepair } }

@@ -101,7 +101,7 @@ public struct JobRunner: Sendable {
     if job.restartsAllNodes {
       let context = JobContext(self)
       if try storedRecord(context) == nil, isSplit(context) {
-        return try RestartOfSplitCluster(self)
+        return try RestartOfSplitCluster.prepare(self)
       }
     }
     return try prepare(job)
@@ -143,7 +143,7 @@ public struct JobRunner: Sendable {
   private func canResume(_ record: JobRecord, as job: ClusterJob, _ context: JobContext)
     throws(StepFailure) -> Bool
   {
-    let survey = JobRecordsOfMachines(of: record.machines, context)
+    let survey = JobRecordsOfMachines.ask(record.machines, context)
     if survey.isOver(record) { return false }
     try survey.refuseIfRunning()
     guard record.subject == job.subject else {

@@ -80,7 +80,7 @@ package struct PreparedJob: PreparedWork {
   }
 
   private func checkResumption() throws(StepFailure) {
-    let survey = JobRecordsOfMachines(of: record.machines, context)
+    let survey = JobRecordsOfMachines.ask(record.machines, context)
     try survey.refuseIfRunning()
     guard direction != .stay, !survey.isOver(record) else { return }
     try requireMachines(survey)
@@ -90,7 +90,7 @@ package struct PreparedJob: PreparedWork {
   private mutating func runAlone() throws(StepFailure) -> JobOutcome {
     // 1. See that nobody else works on the machines. Of two runners at least one sees the other,
     // because each has taken the lock of its machine first.
-    let survey = JobRecordsOfMachines(of: record.machines, context)
+    let survey = JobRecordsOfMachines.ask(record.machines, context)
     try survey.refuseIfRunning(isRunner: true)
     if context.isResumed {
       let isOnlyRecordLeft = direction == .stay || survey.isOver(record)

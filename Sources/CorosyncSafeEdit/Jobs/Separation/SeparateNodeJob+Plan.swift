@@ -64,7 +64,7 @@ extension SeparateNodeJob {
     // wrong name. The last node needs none of these checks.
     if let formerName, !others.isEmpty { throw otherHostName(than: formerName) }
     try preflight.checkFormerPeers(besides: try preflight.objectionsOfNode(leaving: others))
-    let job = try SeparateNodeJob(
+    let job = try SeparateNodeJob.prepare(
       name, formerName: formerName, in: file, contents: [], withMoreVotes: nil, context)
     var shown = job.shown
     if others.isEmpty {
@@ -101,7 +101,7 @@ extension SeparateNodeJob {
     }
     try SeparationPreflight(context).checkNode(leaving: live.labels(besides: name))
 
-    let job = try SeparateNodeJob(
+    let job = try SeparateNodeJob.prepare(
       name, in: live, contents: [live.document, wanted], withMoreVotes: withMoreVotes, context)
     return JobPlan(job: job, shown: job.shown, change: change)
   }
@@ -144,10 +144,10 @@ extension SeparateNodeJob {
   }
 
   /// Reads the node's services and facts; `contents` is empty if the job runs on the node itself.
-  private init(
+  private static func prepare(
     _ name: String, formerName: String? = nil, in file: Configuration, contents: [Document],
     withMoreVotes: Document?, _ context: JobContext
-  ) throws(StepFailure) {
+  ) throws(StepFailure) -> SeparateNodeJob {
     let backupName = context.runner.machine.clock.now().compact + FinishedSeparation.backupSuffix
     let backups = try context.values(
       SeparationBackup.self, of: .separation(.readBackup(name: backupName)), on: context.outsiders)
@@ -156,7 +156,7 @@ extension SeparateNodeJob {
     // A key in /etc/pve can't be renamed before the node has left.
     var keyPath = Configuration.usualKeyPath
     if let path = file.keyPath, !FilePath(path).starts(with: Pmxcfs().root) { keyPath = path }
-    self.init(
+    return SeparateNodeJob(
       name: name, formerName: formerName,
       others: file.labels(besides: formerName ?? name),
       contents: contents.map { Data($0.bytes) },

@@ -45,7 +45,7 @@ extension MachineState {
       diskFault: diskFault(beside: path),
       needsSudo: ShellCommandPrefix.here.needsSudo,
       job: job,
-      pacemaker: .here(), cannotAsk: !LocalDaemonProcess.canBeAsked,
+      pacemaker: .here(), cannotAsk: !RuntimeTrait.isEnabled,
       program: ShellCommandPrefix.here.program,
       daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID,
       fileFault: fileFault, jobFault: jobFault,
@@ -84,8 +84,7 @@ extension MachineState {
   }
 
   private static func runningCluster() throws(RuntimeError) -> CurrentCluster? {
-    #if Runtime
-    let cluster = LocalCluster()
+    guard let cluster = LocalCluster.ofThisMachine() else { return nil }
     let state = try cluster.state(within: LocalDaemonProcess.askLimit)
     let name = try? cluster.value(of: "totem.cluster_name", within: LocalDaemonProcess.askLimit)
     let downLinksToMembers = state.links.filter {
@@ -99,9 +98,6 @@ extension MachineState {
       downLinks: downLinksToMembers.map {
         DownLink(peer: $0.peer.rawValue, link: $0.number.rawValue)
       })
-    #else
-    return nil
-    #endif
   }
 
   /// Returns the reason why no file can be written beside `path`, without writing one.

@@ -14,11 +14,7 @@ struct RealMachineEnvironment: MachineEnvironment {
   var loginFolder: FilePath? { SSHPasswordLogin.folder }
 
   var daemon: (any ClusterRuntime)? {
-    #if Runtime
-    LocalDaemonProcess.find().map { _ in LocalCluster() }
-    #else
-    nil
-    #endif
+    LocalDaemonProcess.find().flatMap { _ in LocalCluster.ofThisMachine() }
   }
 
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] { PathProbe(paths).run() }
@@ -50,7 +46,7 @@ struct RealMachineEnvironment: MachineEnvironment {
   }
 
   func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost {
-    try ShellOnlyDeviceHost(name, by: reach)
+    try ShellOnlyDeviceHost.connect(to: name, by: reach)
   }
 
   func awaitPmxcfs() -> Bool {
@@ -60,7 +56,7 @@ struct RealMachineEnvironment: MachineEnvironment {
   func pmxcfs(ofMembers members: [Node], from local: NodeID, by reach: NodeReach?)
     -> PmxcfsOfMembers
   {
-    PmxcfsOfMembers(asking: members, from: local, by: reach)
+    PmxcfsOfMembers.ask(members, from: local, by: reach)
   }
 
   var copyReader: ProxmoxCopyReader { .ssh }
@@ -78,11 +74,7 @@ struct RealMachineEnvironment: MachineEnvironment {
   }
 
   func rollbackSignal(of id: EntryID) -> (any RollbackSignal)? {
-    #if Runtime
     ProcessGroupSignal(of: id)
-    #else
-    nil
-    #endif
   }
 
   func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)

@@ -22,21 +22,22 @@ struct PmxcfsOfMembers {
 
 extension PmxcfsOfMembers {
   /// Asks this machine, its corosync, and with a `reach` the other members; writes nothing.
-  init(asking members: [Node], from local: NodeID, by reach: NodeReach?) {
-    self.init()
+  static func ask(_ members: [Node], from local: NodeID, by reach: NodeReach?) -> PmxcfsOfMembers {
+    var found = PmxcfsOfMembers()
     do {
       let ids = Set(members.compactMap(\.id?.value))
-      for id in try PmxcfsGroups.unsynchronizedNodes(among: ids) { faults[id] = .left }
+      for id in try PmxcfsGroups.unsynchronizedNodes(among: ids) { found.faults[id] = .left }
     } catch {
-      failure = error
+      found.failure = error
     }
-    if PmxcfsState.isDeadHere { faults[local] = .dead }
+    if PmxcfsState.isDeadHere { found.faults[local] = .dead }
 
     let others = members.filter { $0.id?.value != local }
     for (node, login) in zip(others, reach?.connectAndKeep(to: others) ?? []) {
       guard let id = node.id?.value, let fault = Self.fault(shownBy: login) else { continue }
-      faults[id] = fault
+      found.faults[id] = fault
     }
+    return found
   }
 
   private static func fault(shownBy login: Result<NodeConnection, UnreachableNode>) -> Fault? {

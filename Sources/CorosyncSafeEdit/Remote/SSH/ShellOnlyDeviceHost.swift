@@ -21,7 +21,9 @@ struct ShellOnlyDeviceHost: DeviceHost {
   /// Reaches a host; throws the reason if that fails.
   ///
   /// On a terminal, ssh asks once for a password, and asks the user to accept an unknown host key.
-  init(_ name: String, by reach: NodeReach) throws(UnreachableNode) {
+  static func connect(to name: String, by reach: NodeReach) throws(UnreachableNode)
+    -> ShellOnlyDeviceHost
+  {
     let destination = reach.destination(label: name, id: nil, name: name, addresses: [])
     guard let target = destination.targets.first else {
       throw UnreachableNode(label: name, reason: "the name is not valid for ssh", advice: nil)
@@ -29,9 +31,8 @@ struct ShellOnlyDeviceHost: DeviceHost {
     let plan = reach.plan(for: destination, .needed)
     let login = try AgentlessScript(text: "printf %s \"$SUDO_USER\"", limit: 10).run(by: plan)
       .mapError { UnreachableNode(destination, $0) }.get()
-    self.plan = plan
-    self.target = target
-    shell = ShellCommandPrefix(needsSudo: !login.isEmpty)
+    return ShellOnlyDeviceHost(
+      plan: plan, target: target, shell: ShellCommandPrefix(needsSudo: !login.isEmpty))
   }
 
   func line(_ command: ShellCommand) -> ShellCommand { target.line(shell.line(command)) }

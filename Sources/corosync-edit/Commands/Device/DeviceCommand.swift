@@ -123,7 +123,7 @@ struct DeviceShowCommand: CommandWithOutputOptions, ReadOnlyCommand {
   @OptionGroup var output: OutputOptions
 
   func run() throws {
-    let report = try DeviceReport(TargetFile(reading: input, console))
+    let report = try DeviceReport.read(from: TargetFile(reading: input, console))
     try console.print(report.json, report.lines)
   }
 }

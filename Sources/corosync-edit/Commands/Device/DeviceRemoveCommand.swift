@@ -110,6 +110,6 @@ struct DeviceRemoveCommand: ChangingCommand {
         target.reasonForNoCluster ?? "ssh to the other nodes is disabled by COROSYNC_EDIT_HERE")
     }
     return DeviceServiceStop(
-      services: try DeviceServiceStopper(target.editor(), by: reach), console: console)
+      services: try DeviceServiceStopper.connect(target.editor(), by: reach), console: console)
   }
 }

@@ -23,18 +23,22 @@ struct DeviceReport {
   private var qdeviceStatus: DeviceStatus?
   private var reasonForNoQdeviceStatus: String?
 
-  init(_ target: TargetFile) throws {
-    file = target.path
+  static func read(from target: TargetFile) throws -> DeviceReport {
     let configuration = try target.configurationToShow().withoutSecrets
-    device = configuration.quorum.device.map { DeviceSettingsToShow($0, in: configuration) }
-    running = try target.cluster?.runningQuorum()
-    if running == nil { reason = target.reasonForNoCluster ?? "corosync counts no votes" }
-    guard target.cluster != nil else { return }
-    do {
-      qdeviceStatus = try QdeviceStatusReader.status()
-    } catch {
-      reasonForNoQdeviceStatus = error.description
+    var report = DeviceReport(
+      file: target.path,
+      device: configuration.quorum.device.map { DeviceSettingsToShow($0, in: configuration) },
+      running: try target.cluster?.runningQuorum())
+    if report.running == nil {
+      report.reason = target.reasonForNoCluster ?? "corosync counts no votes"
     }
+    guard target.cluster != nil else { return report }
+    do {
+      report.qdeviceStatus = try QdeviceStatusReader.status()
+    } catch {
+      report.reasonForNoQdeviceStatus = error.description
+    }
+    return report
   }
 }
 

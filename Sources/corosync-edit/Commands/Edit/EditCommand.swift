@@ -41,7 +41,7 @@ struct EditCommand: ChangingCommand {
     try refuseDuringSeries(frontEnd)
     let saved = try SavedEditChoice(target: target, choices: choicesForCopy).copyToContinue()
     let draft = saved == nil ? try fileToComplete(frontEnd) : nil
-    var copy = try saved ?? WorkingCopy(of: target.store.read().bytes, with: draft, in: target)
+    var copy = try saved ?? WorkingCopy.make(of: target.store.read().bytes, with: draft, in: target)
     frontEnd.signals = StopSignals(target, finalLines: finalLines(copy))
     do {
       if saved != nil { try WorkingCopyRebaser(target: target).catchUp(&copy) }

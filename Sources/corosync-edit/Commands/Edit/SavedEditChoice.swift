@@ -26,7 +26,7 @@ struct SavedEditChoice {
       if saved.count > 1 { console.complain("the question is about the last one") }
       switch (try ask(about: saved.last), saved.last) {
       case (.yes, _): return nil
-      case (.other(.continue), let last?): return try WorkingCopy(continuing: last, in: target)
+      case (.other(.continue), let last?): return try WorkingCopy.takeOver(last, in: target)
       case (.other(.remove), let last?): try remove(last)
       default: throw CommandError(.refused, "nothing was edited")
       }
@@ -45,7 +45,7 @@ struct SavedEditChoice {
   }
 
   private func remove(_ copy: UnfinishedEditCopy) throws {
-    try WorkingCopy(continuing: copy, in: target).remove()
+    try WorkingCopy.takeOver(copy, in: target).remove()
     guard target.disk.isMissing(FilePath(copy.path)) else {
       throw CommandError(.files, "cannot remove \"\(copy.path)\"")
     }

@@ -26,28 +26,29 @@ struct WorkingCopy {
   /// Makes the copy in a new folder below the state directory, which only its owner can read.
   ///
   /// `bytes` is the first content of the copy, if that differs from `original`.
-  init(of original: [UInt8], with bytes: [UInt8]? = nil, in target: TargetFile) throws {
-    self.original = original
-    self.target = target
+  static func make(of original: [UInt8], with bytes: [UInt8]? = nil, in target: TargetFile) throws
+    -> WorkingCopy
+  {
     let parent = UnfinishedEditCopy.folder(in: target)
     let live = target.store.file.realPath
     let disk = target.disk
     let mark = "\(target.store.clock.now().secondsSince1970)-\(target.store.journal.process.id)"
     let names = [mark] + (2...99).map { "\(mark)-\($0)" }
-    folder = parent.appending(names.first { disk.isMissing(parent.appending($0)) } ?? mark)
+    let folder = parent.appending(names.first { disk.isMissing(parent.appending($0)) } ?? mark)
     // The copy has the name of the live file, so that editors know its type.
-    path = folder.appending(live.lastComponent?.string ?? "corosync.conf")
+    let path = folder.appending(live.lastComponent?.string ?? "corosync.conf")
+    let copy = WorkingCopy(path: path, original: original, folder: folder, target: target)
     do {
       try target.store.journal.directory.prepare()
-      for folder in [parent, folder] { try makeIfMissing(folder) }
+      for folder in [parent, folder] { try copy.makeIfMissing(folder) }
       do {
-        _ = try lock()
+        _ = try copy.lock()
         try NewFileWriter.make(path.string, of: bytes ?? original, .ownerReadWrite, on: disk)
         try NewFileWriter.make("\(path).base", of: original, .ownerReadWrite, on: disk)
         let origin = folder.appending(UnfinishedEditCopy.originName).string
         try NewFileWriter.make(origin, of: Array(live.string.utf8), .ownerReadWrite, on: disk)
       } catch {
-        remove()
+        copy.remove()
         throw error
       }
     } catch let failure as CommandError {
@@ -55,18 +56,19 @@ struct WorkingCopy {
     } catch {
       throw CommandError(.files, "cannot make a copy in \"\(folder)\": \(error)")
     }
+    return copy
   }
 
   /// Takes over a copy that an earlier run has kept; throws if another run was faster.
-  init(continuing kept: UnfinishedEditCopy, in target: TargetFile) throws {
-    self.target = target
-    path = FilePath(kept.path)
-    folder = path.removingLastComponent()
-    inheritedFiles = kept.unsaved
-    original = try InputReader.read("\(path).base")
-    guard (try? lock()) == true else {
+  static func takeOver(_ kept: UnfinishedEditCopy, in target: TargetFile) throws -> WorkingCopy {
+    let path = FilePath(kept.path)
+    let copy = WorkingCopy(
+      path: path, original: try InputReader.read("\(path).base"),
+      folder: path.removingLastComponent(), target: target, inheritedFiles: kept.unsaved)
+    guard (try? copy.lock()) == true else {
       throw CommandError(.refused, "someone else is editing \(escaped(kept.path)) now")
     }
+    return copy
   }
 
   func read() throws -> [UInt8] { try InputReader.read(path.string) }

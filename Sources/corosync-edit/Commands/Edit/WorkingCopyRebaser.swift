@@ -31,7 +31,7 @@ struct WorkingCopyRebaser {
       case .other(.diff): console.showDiff(from: copy.original, to: try copy.read())
       case .other(.start):
         let former = copy
-        copy = try WorkingCopy(of: live, in: target)
+        copy = try WorkingCopy.make(of: live, in: target)
         former.keep()
         return .current
       case .no, .other: throw CommandError(.refused, "nothing was written")
@@ -64,7 +64,7 @@ struct WorkingCopyRebaser {
       lost = LinesLostInMerge(of: mine, in: merged, base: base, other: theirs)
     }
     let former = copy
-    copy = try WorkingCopy(of: live, with: merged.bytes, in: target)
+    copy = try WorkingCopy.make(of: live, with: merged.bytes, in: target)
     if lost.isEmpty {
       former.removeAsReplaced()
     } else {

@@ -72,7 +72,7 @@ struct AddressOptions: ParsableArguments {
           + "give it with --addr NODE=ADDRESS")
       return wanted
     }
-    let found = try AddressesInNetwork(network, target.editor(EditOptions(reach: reach)))
+    let found = try AddressesInNetwork.find(network, target.editor(EditOptions(reach: reach)))
     let choice = AddressChoice(completing: wanted, with: found)
     let printer = AddressChoicePrinter(network: network, target: target)
     try printer.show(choice)

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CorosyncConf
 import CorosyncReport
+import CorosyncRuntime
 import CorosyncSafeEdit
 import CorosyncStore
 import Glibc
@@ -149,11 +150,11 @@ struct LintCommand: CommandWithConsole {
       options.rules.profile = .here(of: paths[0])
     }
     guard selection.resolve else { return options }
-    #if Runtime
-    options.rules.resolver = .system
-    #else
-    console.complain("note: host names were not checked: this static build can't resolve them")
-    #endif
+    if RuntimeTrait.isEnabled {
+      options.rules.resolver = .system
+    } else {
+      console.complain("note: host names were not checked: this static build can't resolve them")
+    }
     return options
   }
 

@@ -66,7 +66,7 @@ struct NodeAddCommand: ChangingCommand {
       return
     }
     // On Proxmox VE, nodes join with pvecm; only a copy for --output can get the node here.
-    if change.output == nil, let proxmox = ProxmoxNodeAdvice(target) {
+    if change.output == nil, let proxmox = ProxmoxNodeAdvice.read(from: target) {
       try target.requireWorkingPmxcfs(by: change.nodes.reach(for: console), change.overridden)
       throw proxmox.refusalToAdd(addition)
     }
@@ -137,7 +137,7 @@ struct NodeAddCommand: ChangingCommand {
   {
     guard let reach = change.reachOutside(frontEnd.target) else { return nil }
     let sender = try frontEnd.explainingErrors(
-      of: NewcomerFileSender(node, withKey: withKey, frontEnd.editor, by: reach))
+      of: NewcomerFileSender.connect(to: node, withKey: withKey, frontEnd.editor, by: reach))
     guard case .failure(let failure) = sender.report else { return sender }
     console.note(
       "note: \(escaped(node.name)) \(failure.problem), so it gets no file: \(escaped(failure.reason))"

@@ -101,7 +101,7 @@ struct NodeRemoveCommand: ChangingCommand {
     DeviceServiceStop.announce(on: live.nodeIDs.subtracting(removed), of: live, in: &frontEnd)
     if change.dryRun { return nil }
     return DeviceServiceStop(
-      services: try DeviceServiceStopper(target.editor(), by: reach, besides: removed),
+      services: try DeviceServiceStopper.connect(target.editor(), by: reach, besides: removed),
       console: console)
   }
 
@@ -117,7 +117,7 @@ struct NodeRemoveCommand: ChangingCommand {
   /// Returns nil if the removed machines keep their files, or have none of their own.
   private func fileArchiver(_ target: TargetFile) throws -> RemovedNodeFileArchiver? {
     guard withFiles, let reach = change.reachOutside(target) else { return nil }
-    let archiver = try RemovedNodeFileArchiver(node, target.editor(), by: reach)
+    let archiver = try RemovedNodeFileArchiver.connect(to: node, target.editor(), by: reach)
     for node in archiver.unreachable {
       console.note(
         "note: \(escaped(node.label)) \(node.problem), so it keeps its files: \(escaped(node.reason))"

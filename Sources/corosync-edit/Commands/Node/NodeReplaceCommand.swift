@@ -39,7 +39,7 @@ struct NodeReplaceCommand: CommandWithOutputOptions {
     let places = try Dictionary(uniqueKeysWithValues: NodeAddCommand.pairs(addresses))
       .mapValues { try HostNameLookup.address(of: $0) }
     try refuseToReaddressMember(live.node(typedAs: node), to: places, target)
-    if let proxmox = ProxmoxNodeAdvice(target) {
+    if let proxmox = ProxmoxNodeAdvice.read(from: target) {
       try target.requireWorkingPmxcfs(by: job.ssh.reach(for: console), job.overridden)
       throw proxmox.refusalToReplace(name, addresses: places)
     }

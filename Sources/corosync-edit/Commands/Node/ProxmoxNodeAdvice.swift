@@ -13,19 +13,19 @@ struct ProxmoxNodeAdvice {
   /// The nodes through which a new machine can join, in the order of the file.
   private let peers: [Node]
 
-  /// Nil for a file that Proxmox VE does not manage.
-  init?(_ target: TargetFile) {
+  /// Reads the file and the members; returns nil for a file that Proxmox VE does not manage.
+  static func read(from target: TargetFile) -> ProxmoxNodeAdvice? {
     guard target.store.isOfProxmox, let configuration = try? target.configuration() else {
       return nil
     }
-    self.configuration = configuration
-    state = try? target.clusterState()
+    let state = try? target.clusterState()
     // If the members are not known, every node counts as one.
     let joined = state?.joinedIDs
-    peers = configuration.nodes.filter { node in
+    let peers = configuration.nodes.filter { node in
       guard let joined, let id = node.id?.value else { return true }
       return joined.contains(id)
     }
+    return ProxmoxNodeAdvice(configuration: configuration, state: state, peers: peers)
   }
 
   /// Returns the reason why no cluster is created, with the commands that do it.

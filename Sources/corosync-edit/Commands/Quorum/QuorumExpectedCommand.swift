@@ -45,7 +45,8 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
         .daemon, "no quorum to change: \(target.reasonForNoCluster ?? "no cluster")")
     }
     let file = try target.configuration()
-    guard let change = try ExpectedVotesSetter(to: votes, configuration: file, on: cluster) else {
+    guard let change = try ExpectedVotesSetter.prepare(votes, configuration: file, on: cluster)
+    else {
       throw CommandError(
         .refused, "corosync runs without a quorum provider: there are no expected votes to set")
     }

@@ -81,7 +81,7 @@ struct StatusCommand: CommandWithOutputOptions, ReadOnlyCommand {
   private func report(on target: TargetFile, with work: UnfinishedWork? = nil, usesSSH: Bool = true)
     throws -> [ColoredLine]
   {
-    let status = try ClusterStatus(
+    let status = try ClusterStatus.collect(
       of: target.view(), by: target.dryRunEditor(reaching: usesSSH ? nodes : nil),
       workloads: Invocation.machine.workloads, unfinishedWork: work, asksMembers: all && usesSSH,
       investigates: !watch)
