@@ -28,7 +28,7 @@ import Testing
     try lab.require("ip route add 10.10.1.0/25 via 10.10.0.1 dev net0", on: "tres")
     try lab.requireOnEachNode("echo 1 >/proc/sys/net/ipv4/conf/all/rp_filter")
     try lab.require(
-      add, status: 1, prints: "on tres, link 1 has its address on net1, but is not routed there")
+      add, status: 1, prints: "on tres, link 1 has its address on net1, but is routed through")
   }
 
   @Test func aRemovalWarnsIfTheOtherLinksShareANIC() throws {

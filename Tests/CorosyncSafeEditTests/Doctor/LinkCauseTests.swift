@@ -26,11 +26,44 @@ struct LinkCauseTests {
     answers.states[3]?.linkEndpoints = [endpoint(isDetour: true)]
     answers.cut(1, 3)
     // The detour to dos works.
-    #expect(!text(of: answers).contains("not routed"))
+    #expect(!text(of: answers).contains("is routed through"))
     answers.cut(2, 3)
     let text = text(of: answers)
-    #expect(text.contains("on tres, link 0 has its address on eth0, but is not routed there"))
+    #expect(text.contains("on tres, link 0 has its address on eth0, but is routed through eth1"))
     #expect(!text.contains("cable"))
+  }
+
+  /// Returns a node's end of link 0, whose routes to some peers a VPN has taken.
+  private func endpoint(of node: UInt32, tunnelTo peers: [UInt32]) -> LinkEndpoint {
+    let route = LinkEndpoint.Route(
+      nics: [], bond: nil, bypassesInterface: false, mtu: 1280, tunnels: ["vpn0"],
+      otherInterfaces: ["vpn0"])
+    return LinkEndpoint(
+      link: 0, address: "10.0.0.\(node)", prefixLength: 24, interfaces: ["eth0"],
+      routes: Dictionary(uniqueKeysWithValues: peers.map { ($0, route) }), origin: .configured)
+  }
+
+  @Test func aTunnelIsNamedInPlaceOfTheCable() {
+    var answers = Answers()
+    answers.states[3]?.linkEndpoints = [endpoint(of: 3, tunnelTo: [1, 2])]
+    for peer: UInt32 in [1, 2] { answers.drop(from: 3, to: peer) }
+    let text = text(of: answers)
+    #expect(text.contains("on tres, link 0 has its address on eth0, but is routed through vpn0"))
+    #expect(text.contains("VPN") && !text.contains("cable"), "\(text)")
+  }
+
+  @Test(arguments: [true, false])
+  func aTunnelToANodeThatSeemsDownIsNamedUnlessItWorksForAnother(isUsedForDos: Bool) {
+    var answers = Answers()
+    answers.states[1]?.linkEndpoints = [endpoint(of: 1, tunnelTo: isUsedForDos ? [2, 3] : [3])]
+    for node: UInt32 in [1, 2] {
+      answers.cut(node, 3)
+      answers.members(of: node, [1, 2])
+    }
+    answers.states[3] = nil
+    let text = text(of: answers)
+    #expect(text.contains("is routed through vpn0") != isUsedForDos, "\(text)")
+    #expect(text.contains("check its console"), "\(text)")
   }
 
   @Test func aBondWithoutAllItsMembersIsANote() {

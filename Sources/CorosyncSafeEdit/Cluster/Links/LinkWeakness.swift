@@ -151,7 +151,7 @@ private struct RoutesOfNode {
       }
     guard let bypassed = endpoints.first(where: { $0.routes[peer]?.bypassesInterface == true })
     else { return sharing }
-    return "\(sharing); \(bypassed.detourText)"
+    return "\(sharing); \(bypassed.addressText), but is not routed there"
   }
 
   /// One clause for each bond that has members without carrier.

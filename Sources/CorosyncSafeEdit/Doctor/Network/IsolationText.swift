@@ -28,10 +28,8 @@ struct IsolationText {
   }
 
   private var adviceOnNetwork: String {
-    if let detours = RouteDetours(among: own.silentPaths(among: paths)) {
-      return "\(detours.text): \(detours.advice); if that is not the cause, \(adviceOnHardware)"
-    }
-    return adviceOnHardware
+    let detours = RouteDetours(among: own.silentPaths(among: paths))
+    return detours?.advice(otherwise: adviceOnHardware) ?? adviceOnHardware
   }
 
   private var adviceOnHardware: String {

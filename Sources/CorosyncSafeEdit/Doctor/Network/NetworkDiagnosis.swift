@@ -12,6 +12,9 @@ struct NetworkDiagnosis {
   /// explains.
   private(set) var silentNodes: Set<UInt32> = []
 
+  /// The routes that may explain the silence of the ``silentNodes``, by the ids of these nodes.
+  private(set) var detours: [UInt32: RouteDetours] = [:]
+
   /// The observations that may explain a finding, but prove nothing.
   private(set) var notes: [DoctorReport.Finding] = []
 
@@ -183,6 +186,7 @@ struct NetworkDiagnosis {
       whole.paths.contains(where: \.isAnswered) || silent.contains(where: \.mayHaveOtherKey)
     guard areAllOthersSilent, !hasSignOfLife, let own = network.nodes.first, own.watch != nil else {
       silentNodes = Set(silent.map(\.id))
+      for id in silentNodes { detours[id] = RouteDetours(to: id, in: whole) }
       return
     }
     let cause = IsolationText(own: own, others: silent).cause

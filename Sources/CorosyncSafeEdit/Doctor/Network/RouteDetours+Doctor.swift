@@ -6,7 +6,7 @@ extension NetworkMeasurements.Node {
     let answered = (watch?.paths ?? []).filter(\.isAnsweredOnOwnRoute)
     return endpoints.flatMap { endpoint -> [RouteDetours.SilentPath] in
       let hasWorkingDetour = answered.contains { path in
-        path.link == endpoint.link && endpoint.routes[path.peer]?.bypassesInterface == true
+        path.link == endpoint.link && endpoint.routes[path.peer]?.detour.isEmpty == false
       }
       if hasWorkingDetour { return [] }
       return paths.filter { $0.link == endpoint.link && !$0.isAnsweredOnOwnRoute }.map {
@@ -22,6 +22,14 @@ extension RouteDetours {
     let silent = fault.pairs.flatMap { pair in
       pair.first.silentPaths(among: [pair.forth].compactMap(\.self))
         + pair.second.silentPaths(among: [pair.back].compactMap(\.self))
+    }
+    self.init(among: silent)
+  }
+
+  /// Returns nil unless a detour can explain why a node that could not be asked is silent.
+  init?(to peer: UInt32, in network: NetworkMeasurements) {
+    let silent = network.nodes.flatMap { node in
+      node.silentPaths(among: (node.watch?.paths ?? []).filter { $0.peer == peer })
     }
     self.init(among: silent)
   }

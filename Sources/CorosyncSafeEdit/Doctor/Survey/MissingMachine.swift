@@ -15,7 +15,7 @@ struct MissingMachine {
   func cause(in network: NetworkDiagnosis) -> Cause? {
     guard let node, let id = node.id?.value else { return silence }
     if network.silentNodes.contains(id.rawValue), !survey.isMember(node) {
-      return possibleReinstallation(of: node) ?? silence
+      return possibleReinstallation(of: node) ?? silence(behind: network.detours[id.rawValue])
     }
     guard let failure else { return nil }
     let offline = survey.machines.compactMap(\.diagnostics?.proxmox?.offlineNodes)
@@ -52,6 +52,13 @@ struct MissingMachine {
       kind: .machineAway, message: failure.failure,
       advice: "if it has only got a new host key, run doctor there; if it was reinstalled, "
         + "\(removal); and then on \(escaped(label)): \(joining)")
+  }
+
+  /// Returns the ``silence``, and names first the routes that may keep packets from the machine.
+  private func silence(behind detours: RouteDetours?) -> Cause {
+    var cause = silence
+    if let detours, let advice = cause.advice { cause.advice = detours.advice(otherwise: advice) }
+    return cause
   }
 
   /// The cause for a machine that is no member, and whose corosync nobody hears.

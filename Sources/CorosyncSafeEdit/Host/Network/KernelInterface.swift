@@ -86,9 +86,13 @@ struct KernelInterface {
   /// False also while the interface is down.
   var hasCarrier: Bool { flags & UInt32(IFF_RUNNING) != 0 }
 
-  var isTunnel: Bool {
-    Self.tunnelKinds.contains(attributes[.details]?.attributes(Detail.self)[.kind]?.text)
-  }
+  var isTunnel: Bool { Self.tunnelKinds.contains(kindName) }
+
+  /// True if the interface only holds addresses, whose packets have to leave through others.
+  var onlyHoldsAddresses: Bool { isLoopback || kindName == "dummy" || kindName == "vrf" }
+
+  /// The kernel's name for the kind of interface; nil for hardware.
+  private var kindName: String? { attributes[.details]?.attributes(Detail.self)[.kind]?.text }
 
   /// The Ethernet address; nil if the interface has none.
   var hardwareAddress: String? {

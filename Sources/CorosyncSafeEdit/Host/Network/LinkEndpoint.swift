@@ -33,6 +33,14 @@ struct LinkEndpoint: Codable, Hashable, Sendable {
 
     /// Nil unless the peer is in the subnet of another interface, through which the packets leave.
     var otherSubnet: OtherSubnet?
+
+    /// The interfaces through which the packets leave, if none of them has the link's address.
+    ///
+    /// Nil otherwise, for an address on an interface such as `lo`, and from earlier releases.
+    var otherInterfaces: [String]?
+
+    /// The interfaces that the packets take in place of the link's own; empty if they take that.
+    var detour: [String] { otherInterfaces ?? (bypassesInterface ? nics : []) }
   }
 
   /// An address of this machine in a peer's subnet, which is not the subnet of the link's address.

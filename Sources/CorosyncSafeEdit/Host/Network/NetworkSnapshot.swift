@@ -42,12 +42,20 @@ struct NetworkSnapshot {
         mtu: mtu, tunnels: exits.compactMap { interfaces[$0] }.filter(\.isTunnel).map(\.name),
         degradedBonds: interfaces.degradedBonds(below: exits),
         otherSubnet: assigned.isInSubnet(peer)
-          ? nil : subnet(of: peer, on: exits.filter { !holders.contains($0) }))
+          ? nil : subnet(of: peer, on: exits.filter { !holders.contains($0) }),
+        otherInterfaces: names(of: exits, bypassing: holders))
     }
     return LinkEndpoint(
       link: request.link, address: request.address, prefixLength: assigned.prefixLength,
       interfaces: holders.compactMap { interfaces[$0]?.name }, routes: routes,
       origin: origin(of: assigned))
+  }
+
+  /// Returns the names of a route's interfaces if it avoids those with the address; otherwise nil.
+  private func names(of exits: [UInt32], bypassing holders: [UInt32]) -> [String]? {
+    let canCarryPackets = holders.contains { interfaces[$0]?.onlyHoldsAddresses == false }
+    guard canCarryPackets, Set(exits).isDisjoint(with: holders) else { return nil }
+    return exits.compactMap { interfaces[$0]?.name }
   }
 
   /// Returns the address that one of some interfaces has in a peer's subnet; nil if none has one.

@@ -71,7 +71,7 @@ struct RehearsalVerdictTests {
     #expect(
       try verdict(old: good, new: Result(), endpoints: endpoints).portObjections.map(\.message) == [
         "the new network does not work between n1 and n2: on n2, link 0 has its address on eth1, "
-          + "but is not routed there"
+          + "but is routed through eth0"
       ])
     let closed = try verdict(old: good, new: good, endpoints: endpoints) { results in
       for path in results.paths.keys where path.port == 5405 { results.paths[path] = Result() }
