@@ -80,7 +80,8 @@ struct NewLinkTrial {
     let port = "UDP port \(configuration.port(of: link))"
     if path.echo?.refusal == .noRoute { return ": there is no route to \(address), \(port)" }
     if path.isAnswered {
-      return ": \(address) responds, but not on \(port); open that port in the firewalls"
+      return ": \(address) responds, but not on \(port); open that port in the firewalls on and "
+        + "between the nodes"
     }
     if path.isHeard { return ": packets arrive from \(address), but none reach it on \(port)" }
     return ": no response from \(address), \(port); check cables, switch and VLAN"

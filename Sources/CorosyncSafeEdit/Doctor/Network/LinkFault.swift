@@ -101,8 +101,9 @@ struct LinkFault {
     if let kind = intermittentFault(of: pair, flaps: flaps) { return kind }
     if let kind = outage(in: samples) {
       // The firewall of Proxmox VE drops pings too, so only its rules tell it from a cut.
-      let filtered = pair.first.packetFilter.named.union(pair.second.packetFilter.named)
-      let isPortDropped = network.ports[link].map { filtered.contains("\($0)") } ?? false
+      let isPortDropped = [pair.first, pair.second].contains { node in
+        network.ports[link].map(node.packetFilter.closes) ?? false
+      }
       let isOneDeviceUp = samples.allSatisfy { $0.remoteDevices.count == 1 }
       return isPortDropped && isOneDeviceUp ? .blocked : kind
     }

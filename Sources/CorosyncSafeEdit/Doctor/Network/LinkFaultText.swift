@@ -194,50 +194,25 @@ struct LinkFaultText {
     }
   }
 
-  /// The nodes whose firewalls could block the packets.
-  private var possibleBlockers: [NetworkMeasurements.Node] { hub.map { [$0] } ?? ends }
-
-  /// Returns the nodes whose rules name one of the ports, or else all that have a firewall.
-  private func likelyBlockers(of ports: [Int]) -> [NetworkMeasurements.Node] {
-    let numbers = ports.map { "\($0)" }
-    let naming = possibleBlockers.filter { !$0.packetFilter.named.isDisjoint(with: numbers) }
-    if !naming.isEmpty { return naming }
-    return possibleBlockers.filter { $0.firewall != nil || $0.packetFilter.drops }
-  }
-
   private var blockedPort: Cause {
     let ports = fault.links.compactMap { network.ports[$0] }
     let way = blockedDirection
-    let blockers = likelyBlockers(of: ports)
-    if network.usesMulticast, blockers.isEmpty {
+    let suspects = BlockedPortSuspects(of: ports, among: hub.map { [$0] } ?? ends)
+    if network.usesMulticast, suspects.isEmpty {
       return .multicastLost(
         "multicast does not pass \(way), while unicast does",
         isSplit: network.nodes.allSatisfy { $0.members?.count == 1 })
     }
     let numbers = list(ports.map { "\($0)" })
-    let listing = PacketFilterEvidence.commandsToShowRules(of: blockers.map(\.packetFilter))
-    let single = blockers.count == 1 ? blockers.first : nil
-    let advice =
-      if !blockers.isEmpty {
-        "open it in the firewall of \(list(blockers.map(\.name))); see its rules with \(listing)"
-      } else if possibleBlockers.allSatisfy({ $0.watch != nil }) {
-        "no matching firewall rule was found on the nodes: look for a filter between them"
-      } else {
-        "open it in the firewalls; see their rules with \(listing)"
-      }
     let portsAre = ports.count == 1 ? "UDP port \(numbers) is" : "UDP ports \(numbers) are"
-    // The commands that open the port run on the single blocker. It need not be named if the
-    // finding is about this machine anyway.
-    var place: String?
-    if let single, single.firewall != nil {
-      let isFindingOfThisMachine = single.isHere && hub != nil
-      if !isFindingOfThisMachine { place = single.label }
-    }
+    // The node on which the commands run need not be named if the finding is about this machine
+    // anyway.
+    let node = suspects.nodeToOpen
+    let isFindingOfThisMachine = node?.isHere == true && hub != nil
     return Cause(
-      kind: .portFiltered,
-      message: "\(portsAre) blocked \(way), while other packets pass",
-      commands: single?.firewall.map { ports.flatMap($0.opening) } ?? [],
-      advice: advice, place: place)
+      kind: .portFiltered, message: "\(portsAre) blocked \(way), while other packets pass",
+      commands: suspects.commands, advice: suspects.advice,
+      place: isFindingOfThisMachine ? nil : node?.label, details: suspects.details)
   }
 
   // MARK: Packets pass badly

@@ -25,6 +25,8 @@ struct FirewallRuleset {
     var isOfForwardedPackets: Bool {
       chain.name == "forward" || words.contains(["hook", "forward"])
     }
+
+    var isOfIncomingPackets: Bool { chain.name == "input" || words.contains(["hook", "input"]) }
   }
 
   private var lines: [Line] = []
@@ -55,13 +57,22 @@ struct FirewallRuleset {
   var linesOfHost: [[String]] {
     let forwarding = Set(lines.filter(\.isOfForwardedPackets).map(\.chain))
     let entries = Set(lines.map(\.chain)).subtracting(lines.flatMap(\.targets))
+    return lines(reachedFrom: entries.subtracting(forwarding))
+  }
+
+  /// Those of the ``linesOfHost`` that incoming packets can reach.
+  var linesOfInput: [[String]] {
+    lines(reachedFrom: Set(lines.filter(\.isOfIncomingPackets).map(\.chain)))
+  }
+
+  private func lines(reachedFrom entries: Set<Chain>) -> [[String]] {
     let targets = Dictionary(grouping: lines, by: \.chain).mapValues { $0.flatMap(\.targets) }
-    var ofHost: Set<Chain> = []
-    var pending = Array(entries.subtracting(forwarding))
+    var reached: Set<Chain> = []
+    var pending = Array(entries)
     while let chain = pending.popLast() {
-      guard !chain.isOfGuest, ofHost.insert(chain).inserted else { continue }
+      guard !chain.isOfGuest, reached.insert(chain).inserted else { continue }
       pending += targets[chain] ?? []
     }
-    return lines.filter { ofHost.contains($0.chain) }.map(\.words)
+    return lines.filter { reached.contains($0.chain) }.map(\.words)
   }
 }

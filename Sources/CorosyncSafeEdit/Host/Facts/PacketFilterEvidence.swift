@@ -6,7 +6,7 @@ struct PacketFilterEvidence: Codable, Sendable, Hashable {
   /// True if any rule or policy drops packets of the machine itself.
   var drops = false
 
-  /// The ports and addresses of the cluster that such a rule names.
+  /// The ports and addresses of the cluster that such a rule names, ports also by a range.
   var named: Set<String> = []
 
   /// True if a rule limits the rate of pings, so that lost pings say nothing about the network.
@@ -18,6 +18,10 @@ struct PacketFilterEvidence: Codable, Sendable, Hashable {
   /// The ports and addresses of the cluster that any rule names, if incoming packets are dropped
   /// unless a rule admits them; nil otherwise, and from earlier releases.
   var allowList: Set<String>?
+
+  /// The UDP ports of the cluster that a rule admits from any sender, and that no rule drops; nil
+  /// from earlier releases.
+  var admittedPorts: Set<Int>?
 
   /// The commands that list rules; nft does not show those of iptables-legacy, as of pve-firewall.
   private static let tools = [
@@ -33,6 +37,12 @@ struct PacketFilterEvidence: Codable, Sendable, Hashable {
     }
     return PacketFilterEvidence(outputs: outputs, lookingFor: words)
   }
+
+  /// True if a rule drops a port by its number, or by a range.
+  func closes(_ port: Int) -> Bool { named.contains("\(port)") }
+
+  /// True if the rules were seen to admit a port; false also if they can't be judged.
+  func admits(_ port: Int) -> Bool { admittedPorts?.contains(port) ?? false }
 
   /// Returns the commands that show the suspect rules of machines, quoted for a message.
   static func commandsToShowRules(of filters: [PacketFilterEvidence]) -> String {
@@ -52,7 +62,8 @@ extension PacketFilterEvidence {
   }
 
   init(rules: String, lookingFor wanted: Set<String>) {
-    let lines = FirewallRuleset(listing: rules).linesOfHost
+    let ruleset = FirewallRuleset(listing: rules)
+    let lines = ruleset.linesOfHost
     if Self.dropsInputByDefault(lines) { allowList = wanted.intersection(lines.joined()) }
     for words in lines.map(Set.init) {
       if words.contains("limit"), words.contains(where: { $0.contains("icmp") }) {
@@ -61,6 +72,25 @@ extension PacketFilterEvidence {
       guard words.contains("drop") || words.contains("reject") else { continue }
       drops = true
       named.formUnion(words.intersection(wanted))
+    }
+    admittedPorts = []
+    let ofHost = lines.compactMap(PortRule.init)
+    let ofInput = ruleset.linesOfInput.compactMap(PortRule.init)
+    for port in wanted.compactMap({ Int($0) }) {
+      judge(port, by: ofHost, accepting: ofInput.filter { $0.accepts && $0.covers(port) })
+    }
+  }
+
+  /// Notes a port as closed or as admitted, unless that depends on the order of the rules.
+  ///
+  /// `accepting` are the rules that accept incoming packets on the port.
+  private mutating func judge(_ port: Int, by rules: [PortRule], accepting: [PortRule]) {
+    // A range with further conditions is no sign: Proxmox VE drops replies of NetBIOS to all high ports.
+    let isDropped = rules.contains { !$0.accepts && $0.isGeneral && $0.covers(port) }
+    if isDropped {
+      if accepting.isEmpty { named.insert("\(port)") }
+    } else if !closes(port), accepting.contains(where: \.isGeneral) {
+      admittedPorts?.insert(port)
     }
   }
 

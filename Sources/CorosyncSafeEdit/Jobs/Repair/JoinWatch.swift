@@ -101,7 +101,7 @@ struct JoinWatch {
       if filtering.isEmpty {
         "the switches and filters between them"
       } else {
-        "the firewall of \(list(filtering.map { escaped($0) }))"
+        "the firewall of \(list(filtering.map { escaped($0) })), and any filter between the nodes,"
       }
     let cause = Cause(
       kind: .networkCut,

@@ -47,7 +47,8 @@ struct NewLinkTrialTests {
     let failure = Verification.Failure.linkDown(LinkNumber(rawValue: 1), to: Self.dos)
     let blocked = trial { $0.isConnected = false }.explanation(of: failure)
     #expect(
-      blocked == ": 10.0.1.2 responds, but not on UDP port 5406; open that port in the firewalls")
+      blocked == ": 10.0.1.2 responds, but not on UDP port 5406; open that port in the firewalls "
+        + "on and between the nodes")
     let dead = trial { ($0.isConnected, $0.echo) = (false, nil) }.explanation(of: failure)
     #expect(dead.hasPrefix(": no response from 10.0.1.2, UDP port 5406"))
   }
