@@ -11,6 +11,9 @@ package struct LinkCounters: Sendable, Hashable {
   /// The average time until a ping is answered, in microseconds; nil if the link is not connected.
   package var latency: UInt64?
 
+  /// The number of answers in that average; nil unless the average is high.
+  var latencySamples: UInt64?
+
   /// The size of the largest message in one packet, in bytes; nil if the link is not connected.
   package var mtu: UInt64?
   package var pingsSent: UInt64 = 0
@@ -22,6 +25,25 @@ package struct LinkCounters: Sendable, Hashable {
 
   /// The pings without an answer, including those sent while the other node was not running.
   package var pingsLost: UInt64 { pingsSent - min(pingsSent, pongsReceived) }
+
+  /// True if the average is high enough to count; a pause of a second distorts a lower one.
+  var hasHighLatency: Bool { Double(latency ?? 0) / 1000 > PathSample.highDaemonLatency }
+
+  /// Returns the mean time of the answers since an earlier reading, in milliseconds.
+  ///
+  /// knet's average covers half an hour and more, and after a start a few late answers dominate it.
+  /// But each answer moves it by its difference from the average, divided by the number of samples.
+  ///
+  /// - Returns: Nil if the average is not high, if no answer has come, or if the link was down.
+  func latency(since earlier: LinkCounters) -> Double? {
+    guard let before = earlier.latency, let after = latency, let latencySamples,
+      pongsReceived > earlier.pongsReceived
+    else { return nil }
+    let answers = Double(pongsReceived - earlier.pongsReceived)
+    let movement = Double(after) - Double(before)
+    let microseconds = Double(before) + movement * max(Double(latencySamples) / answers, 1)
+    return max(microseconds, 0) / 1000
+  }
 }
 
 extension ClusterRuntime {
@@ -80,6 +102,7 @@ extension LocalCluster {
     counters.timesDown = max(downs, 1) - 1
     if link.isConnected {
       counters.latency = count("latency_ave")
+      if counters.hasHighLatency { counters.latencySamples = count("latency_samples") }
       counters.mtu = count("mtu")
     }
     return counters

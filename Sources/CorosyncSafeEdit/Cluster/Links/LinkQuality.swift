@@ -22,10 +22,10 @@ struct LinkQuality {
 }
 
 extension [PathSample] {
-  /// The lowest latency to each node in milliseconds, by pings or else by knet's average.
+  /// The lowest latency to each node in milliseconds, by pings or else by knet's counters.
   var lowestLatencies: [UInt32: Double] {
     Dictionary(grouping: self, by: \.peer).compactMapValues { paths in
-      paths.compactMap { $0.echo?.latency ?? $0.averageLatency }.min()
+      paths.compactMap { $0.echo?.latency ?? $0.recentLatency ?? $0.averageLatency }.min()
     }
   }
 }

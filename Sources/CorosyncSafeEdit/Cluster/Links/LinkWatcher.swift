@@ -346,8 +346,13 @@ extension PathSample {
   fileprivate var needsSecondLook: Bool {
     guard works, isToldByDaemon, pingsLost == 0 else { return true }
     // Without answers to this program, only corosync's own pings show that the path works.
-    guard let echo, echo.answered > 0 else { return pongsReceived < pingsSent }
+    guard let echo, echo.answered > 0 else { return pongsReceived < pingsSent || mayBeSlow }
     return echo.lost > 0 || echo.lostSize != nil
+  }
+
+  /// True if corosync's average is high, and no answer has come yet that shows the present latency.
+  private var mayBeSlow: Bool {
+    recentLatency == nil && (averageLatency ?? 0) > Self.highDaemonLatency
   }
 
   fileprivate mutating func noteARPPackets(heardBy listener: ARPListener?) {
@@ -369,6 +374,7 @@ extension PathSample {
     }
     isConnected = new.link.isConnected
     averageLatency = new.latency.map { Double($0) / 1000 }
+    recentLatency = new.latency(since: old)
     pingsSent = growth(\.pingsSent)
     pongsReceived = growth(\.pongsReceived)
     pingsReceived = growth(\.pingsReceived)

@@ -26,6 +26,9 @@ struct PathSample: Codable, Sendable, Hashable {
   /// The average time until corosync's pings are answered, in milliseconds.
   var averageLatency: Double?
 
+  /// The same for only the last seconds; nil unless the average is high, and from earlier releases.
+  var recentLatency: Double?
+
   /// The results of this program's pings; nil if it can't send any.
   var echo: ICMPPingStatistics?
 
@@ -56,13 +59,16 @@ extension PathSample {
     return isConnected && !lacksPongs
   }
 
-  /// The time for an answer in milliseconds; nil if it is not known.
+  /// The milliseconds above which a latency counts that only corosync has measured.
+  static let highDaemonLatency = 50.0
+
+  /// The time for an answer in the last seconds, in milliseconds; nil if it is not known.
   ///
-  /// corosync's average covers half an hour and more, so it counts only if it is very high.
+  /// corosync sends only a few pings in that time, so their latency counts only if it is very high.
   var latency: Double? {
     if let measured = echo?.latency { return measured }
-    guard let averageLatency, averageLatency > 50 else { return nil }
-    return averageLatency
+    guard let recentLatency, recentLatency > Self.highDaemonLatency else { return nil }
+    return recentLatency
   }
 
   /// True if the other machine answers packets that are not corosync's.

@@ -27,6 +27,15 @@ final class MembershipFormation: Sendable {
     return .now - time < Self.aftermath
   }
 
+  /// True if the token has been away for longer than an idle ring holds it; all in milliseconds.
+  ///
+  /// Up to 3.1.8, corosync subtracts a time of 32 bits from one of 64 bits. So the silence that it
+  /// reports grows by 2^32 with each 49.7 days of uptime, and only its low 32 bits count.
+  static func isTokenOverdue(reportedSilence: UInt64, hold: UInt64) -> Bool {
+    let silence = UInt64(UInt32(truncatingIfNeeded: reportedSilence))
+    return silence > hold && silence - hold > tokenMargin
+  }
+
   /// The list of members shows a lost node only at the end, but the token stops at once.
   private static var isInProgress: Bool {
     // Without a process, there is nothing to wait for.
@@ -37,7 +46,7 @@ final class MembershipFormation: Sendable {
       let silence = try daemon.value(
         of: "stats.srp.time_since_token_last_received", in: .statistics, within: answerLimit)
       guard let hold = hold?.unsigned, let silence = silence?.unsigned else { return false }
-      return silence > hold + tokenMargin
+      return isTokenOverdue(reportedSilence: silence, hold: hold)
     } catch {
       return error.isOfBusyDaemon
     }
