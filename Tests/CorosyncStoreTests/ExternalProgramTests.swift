@@ -10,6 +10,11 @@ struct ExternalProgramTests {
     #expect(result.status == 124 && result.text == "in" && result.lastError == "two")
   }
 
+  @Test func aProgramRunsInTheCLocale() async throws {
+    let program = ExternalProgram("sh", ["-c", "echo $LC_ALL ${LANGUAGE-unset}"], limit: 600)
+    #expect(try await program.outcome().get().text == "C unset\n")
+  }
+
   /// The input is larger than a pipe, so its write fails; SIGPIPE would end the tests.
   @Test func aProgramNeedNotReadItsInput() async throws {
     let input = [UInt8](repeating: 0, count: 1 << 20)

@@ -6,7 +6,8 @@ package import SystemPackage
 /// A program to run on this machine within a time limit.
 ///
 /// timeout(1) enforces the limit, so that the program and its children are ended even if this
-/// process dies first. Ctrl-C does not reach them.
+/// process dies first. Ctrl-C does not reach them. The program runs in the C locale, because its
+/// output is parsed.
 package struct ExternalProgram: Sendable {
   /// The standard input of a program.
   package enum Input: Sendable {
@@ -111,12 +112,13 @@ package struct ExternalProgram: Sendable {
   }
 
   private func start(_ file: String, _ input: some InputProtocol) async throws -> Result {
-    var added: [Environment.Key: String?] = [:]
+    // Python's gettext, which translates ufw, follows LANGUAGE even in the C locale.
+    var added: [Environment.Key: String?] = ["LC_ALL": "C", "LANGUAGE": nil]
     for (name, value) in variables { added[Environment.Key(stringLiteral: name)] = value }
     // Subprocess would reserve the whole limit in advance if it collected the output.
     let result = try await Subprocess.run(
       .path(Self.timeout), arguments: Arguments(["-k", "5", "\(limit)", file] + arguments),
-      environment: added.isEmpty ? .inherit : .inherit.updating(added), input: input,
+      environment: .inherit.updating(added), input: input,
       output: .sequence, error: .string(limit: 1 << 16)
     ) { execution in
       try await collect(execution.standardOutput)

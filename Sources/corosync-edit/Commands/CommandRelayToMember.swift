@@ -51,7 +51,8 @@ enum CommandRelayToMember {
   private static func script(for arguments: [String], after start: String = "") -> String {
     let digits = RelayCommand.encoded(arguments)
     return SSHCommand.asRoot(
-      "\(start)PATH=$PATH:/usr/local/sbin:/usr/sbin; exec corosync-edit relay \(digits)")
+      "\(start)PATH=$PATH:/usr/local/sbin:/usr/sbin; exec corosync-edit relay \(digits)",
+      keepsLocale: true)
   }
 
   /// Replaces this program with another one; throws if that can't be started.

@@ -94,7 +94,7 @@ struct LogExcerpt {
     let texts = LogEvent.texts + [QuorumSinceBoot.text, unreadMark]
     let search = ShellCommand(words: ["grep", "-aF"] + texts.flatMap { ["-e", $0] })
     return output(
-      of: "\(command) 2>/dev/null | LC_ALL=C \(search) | cut -b -300 | tail -n \(lineLimit)")
+      of: "\(command) 2>/dev/null | \(search) | cut -b -300 | tail -n \(lineLimit)")
   }
 
   private static func output(of script: ShellCommand) -> [String]? {

@@ -92,10 +92,14 @@ package enum SSHCommand {
   /// The script must have no single quotes or backslashes, and exclamation marks only before
   /// spaces: then sh, fish and csh all read the quoted line in the same way. Its lines are joined
   /// with spaces.
-  package static func asRoot(_ script: String) -> String {
+  ///
+  /// The messages of sudo and of the script are parsed, so they are in English, unless the script
+  /// `keepsLocale` for a program that the user works with.
+  package static func asRoot(_ script: String, keepsLocale: Bool = false) -> String {
+    let locale = keepsLocale ? "" : "unset LANGUAGE; export LC_ALL=C; "
     // The script is the first argument after `start`, which sees it as `$0`.
     let start = #"if [ "$(id -u)" = 0 ]; then exec sh -c "$0"; fi; exec sudo -n sh -c "$0""#
-    return "exec sh -c '\(start)' '\(script.replacing("\n", with: " "))'"
+    return "exec sh -c '\(locale)\(start)' '\(script.replacing("\n", with: " "))'"
   }
 
   /// The status with which ssh ends if it failed itself, and not the command.

@@ -47,6 +47,15 @@ struct SSHCommandTests {
       "\(result)")
   }
 
+  @Test(arguments: [(false, "C unset"), (true, "POSIX de")])
+  func aScriptRunsInTheCLocale(keepsLocale: Bool, expected: String) throws {
+    let command = SSHCommand.asRoot("echo $LC_ALL ${LANGUAGE-unset}", keepsLocale: keepsLocale)
+    let result = try CommandProcess.run(
+      ["/bin/sh", "-c", command],
+      environment: ["PATH": "/usr/bin:/bin", "LC_ALL": "POSIX", "LANGUAGE": "de"])
+    #expect(result.lines == [expected])
+  }
+
   @Test func theCopyIsKeptAndUsedAgain() throws {
     let folder = try CommandFolder()
     _ = try run("/bin/sh", in: [folder["program"]])
