@@ -40,6 +40,17 @@ public struct QuorumSurvey: Sendable, Hashable {
     public var isSplitBrain: Bool { verdicts.count { !$0.quorate.isEmpty } > 1 }
   }
 
+  /// A smallest group of nodes that becomes quorate if it starts alone.
+  package struct SmallestStart: Sendable, Hashable {
+    /// The number of nodes of each role, in the order of ``QuorumSettings/roles``.
+    package let counts: [Int]
+
+    /// True if every other group of that size becomes quorate too.
+    package let holdsForAnyNodes: Bool
+
+    package var size: Int { counts.reduce(0, +) }
+  }
+
   /// The settings of the cluster.
   public let settings: QuorumSettings
   /// The nodes, grouped by their role for quorum.
@@ -66,6 +77,9 @@ public struct QuorumSurvey: Sendable, Hashable {
 
   /// The smallest number of nodes that become quorate if they start alone; nil if none is found.
   public let neededToStart: Int?
+
+  /// A group of ``neededToStart`` nodes that becomes quorate.
+  package let smallestStart: SmallestStart?
 
   /// True if all cases were checked.
   public let isComplete: Bool
@@ -108,7 +122,8 @@ public struct QuorumSurvey: Sendable, Hashable {
     survivedInARow = surveyor.survivedInARow()
     // A cold start is surveyed with all nodes, even those that are offline in a running cluster.
     var ofAllNodes = live == nil ? surveyor : QuorumSurveyor(surveyor.settings)
-    neededToStart = ofAllNodes.neededToStart()
+    smallestStart = ofAllNodes.smallestStart()
+    neededToStart = smallestStart?.size
     isComplete = surveyor.isComplete && ofAllNodes.isComplete
   }
 }

@@ -197,22 +197,30 @@ struct QuorumSurveyor {
     return max(nodeCount - 1, 0)
   }
 
-  /// The smallest number of nodes that become quorate if they start alone.
-  mutating func neededToStart() -> Int? {
+  /// The smallest group of nodes that becomes quorate if it starts alone; nil if none is found.
+  mutating func smallestStart() -> QuorumSurvey.SmallestStart? {
     guard nodeCount > 0 else { return nil }
     var tried = 0
     for size in 1...nodeCount {
-      for kind in NodeCountsByRole.all(of: roles, total: size, limit: limit) {
+      let kinds = NodeCountsByRole.all(of: roles, total: size, limit: limit)
+      for kind in kinds {
         tried += 1
         guard tried <= limit else {
           isComplete = false
           return nil
         }
-        var cluster = QuorumCluster(settings)
-        cluster.form([kind.nodes(of: roles)])
-        if cluster.hasQuorum { return size }
+        guard startsQuorate(kind) else { continue }
+        let hasAllKinds = kinds.count < limit
+        return QuorumSurvey.SmallestStart(
+          counts: kind.counts, holdsForAnyNodes: hasAllKinds && kinds.allSatisfy(startsQuorate))
       }
     }
     return nil
+  }
+
+  private func startsQuorate(_ kind: NodeCountsByRole) -> Bool {
+    var cluster = QuorumCluster(settings)
+    cluster.form([kind.nodes(of: roles)])
+    return cluster.hasQuorum
   }
 }

@@ -279,13 +279,18 @@ extension SurvivedFailuresTable {
   }
 
   private var start: String {
-    guard let count = survey.neededToStart else {
+    guard let group = survey.smallestStart else {
       return "cold start: " + (survey.isComplete ? "never quorate" : "not determined")
     }
-    if count == survey.settings.members.count {
+    if group.size == survey.settings.members.count {
       return "cold start: quorate when all nodes have started and see each other"
     }
-    let nodes = counted(count, "node has", "nodes have")
+    guard group.holdsForAnyNodes else {
+      let example = NodeAndRoleLabels(survey.settings).kind(group.counts)
+      return "cold start: depends on which nodes start; the smallest quorate group has "
+        + "\(counted(group.size, "node")), such as \(example)"
+    }
+    let nodes = counted(group.size, "node has", "nodes have")
     return "cold start: quorate when at least \(nodes) started"
   }
 

@@ -19,6 +19,7 @@ struct EverydayMessageTests {
 
   @Test(arguments: [
     ("pmxcfs[41]: [main] crit: Unable to get local IP address", "does not resolve"),
+    ("pmxcfs[41]: [dcdb] crit: leaving CPG group", "loss of quorum"),
     ("Could not kill node (error = CS_ERR_NOT_EXIST)", "already offline"),
     ("touch: cannot touch '/etc/pve/a': Permission denied", "without quorum"),
     ("Could not kill node (error = 12)", "not a member"),

@@ -26,11 +26,15 @@ extension KnownLogMessages {
     quorum_initialize returned wrong quorum_type | cmap_ | confdb_fd_get failed
     cpg_initialize failed | cpg_dispatch failed | cpg_leave failed | cpg_local_get failed
     cpg_context_ | cpg_fd_get failed | can't initialize service | qb_loop_poll_add failed
-    leaving CPG group
       critical: corosync is not running on this node or was restarted: until it is back /etc/pve is
         read-only here, and if HA is active the node is reset after a minute
       do: "systemctl status corosync" shows why; pmxcfs reconnects automatically once corosync is
         running
+    leaving CPG group
+      critical: pmxcfs has lost its synchronization with the other nodes, because a write met a loss
+        of quorum, or corosync stopped: /etc/pve is read-only here until pmxcfs has rejoined
+      do: the lines before it say why; pmxcfs rejoins automatically, and "corosync-edit status"
+        shows whether corosync is running and has quorum
     cpg_join failed | cpg_join retry | cpg_leave retry | cpg_dispatch retry | quorum_dispatch retry
       error: pmxcfs can't join its CPG group again, usually since corosync has not yet released its
         old connection
