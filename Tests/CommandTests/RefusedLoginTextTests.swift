@@ -17,7 +17,9 @@ import Testing
       RefusedLoginText(nodes, sudoUser: nil)?.lines == [
         "error: ssh login to dos and tres failed: permission denied; nothing was written",
         "  hint: install your key (ssh-keygen creates one): ssh-copy-id dos && ssh-copy-id tres",
-        #"  hint: if it is installed and has a passphrase: eval "$(ssh-agent)" && ssh-add"#,
+        "  hint: if root's password is refused, which is sshd's default, append the key's .pub "
+          + "file to /root/.ssh/authorized_keys there",
+        #"  hint: if the key is installed and has a passphrase: eval "$(ssh-agent)" && ssh-add"#,
         "  hint: or log in as a user with passwordless sudo: add --ssh dos=USER@dos "
           + "--ssh tres=USER@tres",
       ])
@@ -25,9 +27,9 @@ import Testing
 
   @Test func `under sudo the hints say whose key is used`() throws {
     let lines = try #require(RefusedLoginText(nodes, sudoUser: "ana")).lines
-    #expect(lines.count == 4 && lines[1].contains("root's key") && lines[2].contains("ssh-add"))
-    #expect(lines[3].contains("--preserve-env=SSH_AUTH_SOCK"))
-    #expect(lines[3].hasSuffix("--ssh dos=ana@dos --ssh tres=ana@tres"))
+    #expect(lines.count == 5 && lines[1].contains("root's key") && lines[3].contains("ssh-add"))
+    #expect(lines[4].contains("--preserve-env=SSH_AUTH_SOCK"))
+    #expect(lines[4].hasSuffix("--ssh dos=ana@dos --ssh tres=ana@tres"))
   }
 
   @Test(arguments: [nil, "ana"]) func `the first hint fits a terminal`(sudoUser: String?) throws {
@@ -43,12 +45,12 @@ import Testing
 
   @Test func `other objections follow the shared text`() {
     let objections = [Objection(message: "busy")] + nodes.map { Objection(unreachable: $0) }
-    #expect(objections.lines.count == 5 && objections.lines.last == "error: busy")
+    #expect(objections.lines.count == 6 && objections.lines.last == "error: busy")
   }
 
   @Test func `verify and status name all nodes in one note`() {
     let lines = nodes.notCheckedLines
-    #expect(lines.count == 4 && lines[0].hasPrefix("note: dos and tres could not be checked: "))
+    #expect(lines.count == 5 && lines[0].hasPrefix("note: dos and tres could not be checked: "))
   }
 
   @Test func `doctor names all nodes in one warning`() {
@@ -58,7 +60,7 @@ import Testing
     let lines = DoctorReport(
       findings, next: NextStep(), notAsked: nodes, soundSubjects: [], machineCount: 1, history: nil
     ).lines
-    #expect(lines.count == 4 && lines[0].hasPrefix("warning: ssh login to dos and tres failed"))
+    #expect(lines.count == 5 && lines[0].hasPrefix("warning: ssh login to dos and tres failed"))
   }
 
   @Test func `another failure is not called a refused login`() {

@@ -25,7 +25,11 @@ struct RefusedLoginText {
   /// The failure as one clause.
   var problem: String { "ssh login to \(names) failed: permission denied" }
 
-  var hints: [String] { [installingKey, loadingKey, asOtherUser].map(hintLine) }
+  var hints: [String] {
+    let installingKeyByHand = nodes.compactMap(\.wayToInstallKeyByHand).first
+    return [installingKey, installingKeyByHand, loadingKey, asOtherUser].compactMap(\.self)
+      .map(hintLine)
+  }
 
   /// The error of a change that has no other problem.
   var lines: [String] { ["error: \(problem); nothing was written"] + hints }
@@ -45,7 +49,7 @@ struct RefusedLoginText {
     guard sudoUser == nil else {
       return "if root's key has a passphrase, load it with ssh-add, and work in that root shell"
     }
-    return #"if it is installed and has a passphrase: eval "$(ssh-agent)" && ssh-add"#
+    return #"if the key is installed and has a passphrase: eval "$(ssh-agent)" && ssh-add"#
   }
 
   private var asOtherUser: String {

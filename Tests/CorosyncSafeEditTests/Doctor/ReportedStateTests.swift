@@ -125,7 +125,8 @@ struct ReportedStateTests {
       refusedLogin: SSHTarget("dos"), showsLife: true)
     let report = report([uno], unreachable: [dos])
     let text = "\(report.causes) \(report.notAsked)"
-    #expect(text.contains("ssh-copy-id") == isMember && text.contains("password") != isMember)
+    #expect(text.contains("ssh-copy-id") == isMember)
+    #expect(text.contains("ask for the password") != isMember)
   }
 
   @Test(arguments: ["a", "b"])

@@ -45,6 +45,9 @@ extension NodeConnection {
     /// True if the machine answers, but nothing listens on its ssh port.
     var isPortClosed = false
 
+    /// True if the host name has not resolved, so that nothing was sent to the machine.
+    var isUnresolved = false
+
     /// True if ssh was still running and had printed nothing when the time for a login was over.
     var isUnanswered = false
 
@@ -111,11 +114,11 @@ extension NodeConnection.Failure {
       self.init(reason: message, kind: .login)
     } else {
       let failedToConnect = message.contains("connect to host")
-      let failedToResolve = message.contains("resolve hostname")
       let timedOutAfterConnecting = message.contains("timed out") && !failedToConnect
       self.init(reason: message, kind: timedOutAfterConnecting ? .slow : .address)
       isPortClosed = message.contains("Connection refused")
-      isOfSSH = !failedToConnect && !failedToResolve
+      isUnresolved = message.contains("resolve hostname")
+      isOfSSH = !failedToConnect && !isUnresolved
     }
   }
 

@@ -27,6 +27,9 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   /// True if the machine answers, but nothing listens on its ssh port.
   var isPortClosed = false
 
+  /// True if only host names were tried, and none has resolved.
+  var isUnresolved = false
+
   /// What to do, as one clause, if neither an ssh key nor another address helps; otherwise nil.
   ///
   /// Messages show it in place of ``advice``.
@@ -65,14 +68,28 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   /// The reason with the command that may help, for messages that have one line.
   var reasonWithAdvice: String {
     if let remedy { return "\(fullReason); \(remedy)" }
-    return fullReason + (advice.map { "; first try: \($0)" } ?? "")
+    return fullReason + (adviceWithWayOut.map { "; first try: \($0)" } ?? "")
+  }
+
+  /// What to do if the ``advice`` to copy a key fails, as one clause; nil for other advice.
+  ///
+  /// `ssh-copy-id` logs in with a password, and `PermitRootLogin` is `prohibit-password` by default.
+  package var wayToInstallKeyByHand: String? {
+    guard let refusedLogin, (refusedLogin.user ?? "root") == "root" else { return nil }
+    return "if root's password is refused, which is sshd's default, append the key's .pub file to "
+      + "/root/.ssh/authorized_keys there"
+  }
+
+  private var adviceWithWayOut: String? {
+    guard let advice, let wayToInstallKeyByHand else { return advice }
+    return "\(advice); \(wayToInstallKeyByHand)"
   }
 
   /// What the user can do, as one clause: the ``remedy``, the ``advice``, or else a general hint.
   package var solution: String {
     if let remedy { return remedy }
     if isReached { return "fix that first" }
-    if let advice {
+    if let advice = adviceWithWayOut {
       guard refusedLogin != nil else { return "try: \(advice)" }
       return "if your key has a passphrase, load it with ssh-add; otherwise try: \(advice)"
     }
@@ -123,6 +140,7 @@ extension UnreachableNode {
 
     self.init(label: label, reason: reason, advice: advice?.description, remedy: remedy)
     isPortClosed = failure.isPortClosed
+    isUnresolved = failure.isUnresolved
     isPmxcfsDead = failure.isPmxcfsDead
     showsLife = failure.isSignOfLife
     switch failure.kind {
@@ -137,12 +155,22 @@ extension UnreachableNode {
     }
   }
 
+  /// How far a login has got; the further, the more its failure says.
+  private enum Progress: Comparable {
+    case unresolved, unanswered, otherMachine, closedPort, answered
+  }
+
+  private var progress: Progress {
+    if isPortClosed { return .closedPort }
+    if showsLife { return .answered }
+    if isOtherMachine { return .otherMachine }
+    return isUnresolved ? .unresolved : .unanswered
+  }
+
   /// Combines this failure with an earlier one at other addresses of the node.
   func following(_ earlier: UnreachableNode?) -> UnreachableNode {
     guard let earlier else { return self }
-    let wasAnswered = earlier.showsLife || earlier.isOtherMachine
-    let isEarlierMoreTelling = wasAnswered && !showsLife
-    var combined = isEarlierMoreTelling ? earlier : self
+    var combined = earlier.progress > progress ? earlier : self
     // The list of targets is only filled if nothing has answered; it then covers both attempts.
     if !combined.tried.isEmpty { combined.tried = (earlier.tried + tried).uniqued() }
     return combined

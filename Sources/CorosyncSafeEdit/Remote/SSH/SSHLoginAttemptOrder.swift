@@ -76,9 +76,9 @@ struct SSHLoginAttemptOrder: Sendable {
     for kind in NodeConnection.Failure.Kind.allCases where kind != .address {
       if let failure = failures.first(where: { $0.kind == kind }) { return failure }
     }
-    // No sshd has answered. A closed port says most. Otherwise the last failure is taken: targets
-    // list names before addresses, and a silent address says more than a failed lookup.
-    return failures.last(where: \.isPortClosed) ?? failures.last
+    // No sshd has answered. A closed port says most, and a silent address more than a failed lookup.
+    return failures.last(where: \.isPortClosed) ?? failures.last { !$0.isUnresolved }
+      ?? failures.last
   }
 
   /// Notes the failure of a route.

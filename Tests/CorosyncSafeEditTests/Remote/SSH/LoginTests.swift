@@ -46,6 +46,45 @@ struct LoginTests {
     #expect(UnreachableNode(Self.dos, plan.failure).advice == nil)
   }
 
+  /// Returns the failure of a machine whose targets fail with these messages, in this order.
+  private func failure(_ messages: KeyValuePairs<String, String>) -> UnreachableNode {
+    let machine = MachineToReach(
+      label: "dos", id: nil, targets: messages.compactMap { SSHTarget($0.key) })
+    var plan = SSHLoginAttemptOrder(machine, .needed, folder: nil, isInteractive: false)
+    _ = fail(&plan) { host in messages.first { $0.key == host }?.value ?? "" }
+    return UnreachableNode(machine, plan.failure)
+  }
+
+  private static let unresolved = "ssh: Could not resolve hostname dos: Name or service not known"
+  private static let silent = "ssh: connect to host 10.0.0.2 port 22: Connection timed out"
+
+  /// On Proxmox VE, the management address is tried before the name.
+  @Test func aSilentAddressSaysMoreThanALaterFailedLookup() {
+    let node = failure(["10.0.0.2": Self.silent, "dos": Self.unresolved])
+    #expect(node.failure.hasSuffix("Connection timed out (tried 10.0.0.2 and dos)"))
+  }
+
+  @Test func ofTwoAttemptsTheOneThatGotFurtherIsReported() {
+    let closed = "ssh: connect to host 10.0.1.2 port 22: Connection refused"
+    let attempts = [
+      failure(["dos": Self.unresolved]), failure(["10.0.0.2": Self.silent]),
+      failure(["10.0.1.2": closed]), failure(["10.0.2.2": Self.refused]),
+    ]
+    for (lesser, further) in zip(attempts, attempts.dropFirst()) {
+      #expect(lesser.following(further).reason == further.reason)
+      #expect(further.following(lesser).reason == further.reason)
+    }
+  }
+
+  @Test(arguments: [("dos", true), ("root@dos", true), ("alice@dos", false)])
+  func theAdviceToCopyAKeyForRootHasAWayOut(target: String, isRoot: Bool) {
+    let failure = NodeConnection.Failure(
+      reason: Self.refused, kind: .login, target: SSHTarget(target))
+    let node = UnreachableNode(Self.dos, failure)
+    #expect(node.solution.contains("/root/.ssh/authorized_keys") == isRoot)
+    #expect(node.description.contains("/root/.ssh/authorized_keys") == isRoot)
+  }
+
   @Test func aClosedPortPointsToSSHD() {
     var plan = plan()
     _ = fail(&plan) { "ssh: connect to host \($0) port 22: Connection refused" }
