@@ -499,7 +499,7 @@ extension World.State {
     }
     checkMajorities()
     tell("corosync loads version \(new.version) on \(node + 1)")
-    losses.reloads[reload].loaded[node] = input(of: node)
+    recordLoad(on: node, in: reload)
     for member in nodes.indices where nodes[member].corosync.members.contains(node) {
       if areConnected(member, node) { nodes[member].corosync.versions[node] = new.version }
     }

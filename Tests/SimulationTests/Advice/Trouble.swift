@@ -29,7 +29,8 @@ extension Trouble {
     var transcripts: [[String]] = []
     while follower.needsSession {
       let world = World(
-        seed: seed, nodes: machineCount, content: [], tellsStory: false, results: results)
+        seed: seed, nodes: machineCount, content: [], tellsStory: SimulatedRuns.chosen != nil,
+        results: results)
       let simulation = AdviceSimulation(world: world, garble: garble, sabotage: sabotage)
       let session = world.run("the simulation") { director in
         defer { Simulation(world: world).end(director) }
@@ -40,7 +41,10 @@ extension Trouble {
       guard let session else { break }
       try session.get()
       let losses = world.state.withLock { $0.losses.failures }
-      guard losses.isEmpty else { throw follower.failure(.unannouncedLoss, losses) }
+      guard losses.isEmpty else {
+        let story = world.state.withLock { $0.story?.lines.withLock { $0 } ?? [] }
+        throw follower.failure(.unannouncedLoss, story + losses)
+      }
       transcripts.append(follower.transcript)
     }
     return transcripts
