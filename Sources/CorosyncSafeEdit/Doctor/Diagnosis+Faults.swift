@@ -102,6 +102,9 @@ extension Diagnosis {
       let cause = plan.obstacles[label] ?? missing.first { $0.label == label }?.cause(in: network)
       return cause.map { [$0] } ?? []
     }
+    if plan[label]?.daemon == .start, let recalled = survey[label]?.recalledFault {
+      causes.insert(recalled, at: 0)
+    }
     // That a machine has left the cluster is no fault of the cluster, but it is why it does not join.
     let isAskedAbout = label == (named ?? here)
     let isOutsideCluster = plan.exclusions[label] != nil
@@ -132,7 +135,8 @@ extension Diagnosis {
     if hasFile, machine.hasFiles(of: id, in: target.file, key: key) { return nil }
     let lacksKey = machine.key(for: target.file)?.checksum != key
     var paths: [String] = []
-    if !hasFile { paths.append(source.state.path) }
+    // The source may only run the cluster's file, and have an invalid one on disk too.
+    if !hasFile, source.file?.isUsable == true { paths.append(source.state.path) }
     if lacksKey, let keyPath = target.file.keyPath { paths.append(keyPath) }
     if paths.isEmpty { return nil }
     let copies: [ShellCommand] = paths.map { path in

@@ -84,7 +84,10 @@ struct Diagnosis {
 
   /// True if the cluster ``isWhole`` apart from the nodes with these labels.
   func isWhole(without absent: [String]) -> Bool {
-    guard let file = plan.target?.file, !plan.hasWork else { return false }
+    guard let file = plan.target?.file, !plan.changesCluster else { return false }
+    // The record of a repair that has ended may outlive its purpose, and harms nothing.
+    let isInterrupted = plan.staleRecords.contains { survey[$0]?.hasInterruptedRepair == true }
+    if isInterrupted { return false }
     let nodes = file.nodes.filter { !absent.contains($0.label) }
     let ids = Set(nodes.compactMap(\.id?.value))
     return nodes.allSatisfy { node in

@@ -152,6 +152,9 @@ package struct Cause: Sendable, Hashable {
   /// True if the user should know of it, but it is no fault.
   var isNote = false
 
+  /// True if an earlier repair has seen the problem, and only the next one can tell if it persists.
+  var isRecalled = false
+
   /// The way to force quorum; nil unless the problem is a lack of it, and no peer is known to be up.
   var lastResort: Cure?
 

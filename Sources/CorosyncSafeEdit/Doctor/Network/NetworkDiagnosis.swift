@@ -15,6 +15,9 @@ struct NetworkDiagnosis {
   /// The routes that may explain the silence of the ``silentNodes``, by the ids of these nodes.
   private(set) var detours: [UInt32: RouteDetours] = [:]
 
+  /// The links on which corosync's port is blocked between some nodes.
+  private(set) var blockedLinks: Set<LinkNumber> = []
+
   /// The observations that may explain a finding, but prove nothing.
   private(set) var notes: [DoctorReport.Finding] = []
 
@@ -34,6 +37,9 @@ struct NetworkDiagnosis {
 
     for fault in LinkFault.all(in: network) {
       findings.append(LinkFaultText(fault: fault, network: network).finding)
+      if fault.kind == .blocked {
+        blockedLinks.formUnion(fault.links.map(LinkNumber.init(rawValue:)))
+      }
     }
 
     // Lost messages and different members are only symptoms, which any other finding may explain.

@@ -54,6 +54,15 @@ extension Survey {
     return network
   }
 
+  /// Returns the faults of the network that concern some machines, with the names of all nodes.
+  func faultsOfNetwork(keepingOut labels: [String], with file: Configuration)
+    -> [DoctorReport.Finding]
+  {
+    if labels.isEmpty { return [] }
+    return NetworkDiagnosis(network(of: possibleNodes, with: file)).findings
+      .filter { !$0.concerned.isDisjoint(with: labels) }
+  }
+
   /// Returns the nodes of a file of whose machines nothing was read.
   func unseenNodes(of file: Configuration) -> [Node] {
     absentNodes(of: file).filter { node in !partlyRead.contains { $0.label == node.label } }

@@ -104,6 +104,13 @@ struct AdvisedStep: Hashable, Sendable {
     return step
   }
 
+  /// This step for a user who first has to fix a fault that `doctor` can no longer measure.
+  var afterRecalledFault: AdvisedStep {
+    var step = self
+    step.purpose = "when the cause is fixed, run"
+    return step
+  }
+
   func forcing(_ check: Preflight.Check, risk: String) -> AdvisedStep {
     overriding([Objection(forcedBy: check, risk, advice: "")])
   }

@@ -94,6 +94,12 @@ struct MoveAdvisor {
       throw .objected([objection])
     }
     let file = plan.file.configuration
+    // The move changes only addresses, so any other error of the file has to be corrected first.
+    if let fault = file.startFault {
+      let message = "corosync.conf is invalid: \(fault.message)"
+      let correction = CureAdvisor.steps(for: .editLocalFile(on: machine.place)).first?.clause
+      throw .objected([Objection(node: machine.label, message: message, advice: correction ?? "")])
+    }
     let hasQuoratePartition = plan.kept != nil
     let needsRestart = hasQuoratePartition && Plan(from: plan.running, to: file).needsFullStop
     // A goal without a member restarts all nodes.

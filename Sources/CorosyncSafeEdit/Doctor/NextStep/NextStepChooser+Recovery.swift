@@ -3,7 +3,9 @@ import CorosyncConf
 /// The steps that end an unfinished change or job.
 extension NextStepChooser {
   private var unfinished: [Cause] { causes { $0.kind == .changeUnfinished } }
-  private var isNetworkBroken: Bool { faults.contains { $0.cause.has(.ofNetwork) } }
+  private var isNetworkBroken: Bool {
+    faults.contains { $0.cause.has(.ofNetwork) && !$0.cause.isRecalled }
+  }
 
   /// True if the user can repair the network or ssh, which comes before any `--force`.
   private var hasOutage: Bool { isNetworkBroken || lacksSSH }
@@ -20,7 +22,10 @@ extension NextStepChooser {
     let usual = Verdict.accepted(.offering(cause.steps), solving: unfinished)
     // The move of renumbered nodes can only go forward, and would fail again on a broken network.
     if unfinished.contains(where: \.isOfRecordedMove) {
-      return isNetworkBroken ? .heldBack() : usual
+      if isNetworkBroken { return .heldBack() }
+      let recalled = causes(where: \.isRecalled)
+      guard let step = cause.steps.first, !recalled.isEmpty else { return usual }
+      return .accepted(.run(step.afterRecalledFault), solving: unfinished + recalled)
     }
     // The better way out of a hold is to fix the fault that causes it.
     if cause.work?.holdReasons != nil, case .decide = cause.cure {

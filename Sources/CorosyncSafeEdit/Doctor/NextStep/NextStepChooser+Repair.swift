@@ -18,7 +18,14 @@ extension NextStepChooser {
     let step = isHeldBack(command) ? nil : command.step
     if !diagnosis.edits.isEmpty { return choice(ofKeepingEditOr: step) }
     guard let step else { return .heldBack(command.refusals) }
-    return .accepted(.run(step), solving: repairable)
+    return .accepted(.run(onlyRetriesStarts ? step.afterRecalledFault : step), solving: repairable)
+  }
+
+  /// True if the repair would only start daemons that the last one has left stopped for a fault of
+  /// the network.
+  private var onlyRetriesStarts: Bool {
+    let keptOut = Set(faults.filter(\.cause.isRecalled).compactMap(\.node))
+    return !keptOut.isEmpty && plan.machines.allSatisfy { keptOut.contains($0.label) }
   }
 
   /// The repair of machines that are left alone because absent nodes may have quorum.
@@ -41,7 +48,7 @@ extension NextStepChooser {
 
   private func wouldFail(_ steps: RepairPlan.MachineSteps) -> Bool {
     if steps.startsCorosync, failsToStart(on: steps.label) { return true }
-    return isCutOff(steps.label)
+    return isCutOff(steps)
   }
 
   /// True if the user should fix DNS or ssh, and not override the objection with `--force`.
@@ -52,10 +59,13 @@ extension NextStepChooser {
   }
 
   /// True if a listed fault of the network would keep a machine from joining after its repair.
-  private func isCutOff(_ label: String) -> Bool {
-    let networkFaults = faults.filter { $0.machines.contains(label) && $0.cause.has(.ofNetwork) }
+  private func isCutOff(_ steps: RepairPlan.MachineSteps) -> Bool {
+    let label = steps.label
+    let networkFaults = faults.filter { fault in
+      fault.machines.contains(label) && fault.cause.has(.ofNetwork) && !fault.cause.isRecalled
+    }
     if networkFaults.isEmpty { return false }
-    if plan.cutOff.contains(label) { return true }
+    if steps.daemon == .stop || plan.cutOff.contains(label) { return true }
     // Without a file, nothing shows that the machine has another link.
     guard let file = survey[label]?.configurations.first else { return true }
     let lostLinks = Set(networkFaults.filter { $0.cause.has(.ofOwnLink) }.compactMap(\.cause.link))

@@ -132,7 +132,7 @@ struct NextStepChooser {
       return .noWork
     }
     let ofLink = causes { $0.link == move.link }
-    let isLinkBroken = ofLink.contains { $0.has(.ofNetwork) }
+    let isLinkBroken = ofLink.contains { $0.has(.ofNetwork) } || isPortBlocked(on: move.link)
     let wouldFailToStart = move.labels.contains(where: failsToStart)
     if lacksSSH || isLinkBroken || wouldFailToStart { return .heldBack() }
     do {
@@ -143,6 +143,12 @@ struct NextStepChooser {
     } catch {
       return .heldBack(error.reasons)
     }
+  }
+
+  /// True if a listed filter drops a link's packets; the link keeps its port in a move.
+  private func isPortBlocked(on link: LinkNumber) -> Bool {
+    diagnosis.network.blockedLinks.contains(link)
+      && faults.contains { $0.cause.kind == .portFiltered }
   }
 
   // MARK: Steps that the checks have named

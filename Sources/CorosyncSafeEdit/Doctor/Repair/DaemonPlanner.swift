@@ -16,6 +16,9 @@ struct DaemonPlanner {
     /// A fault of the network keeps the machine out, so a start or restart would not help.
     case cutOff
 
+    /// The machine is cut off, and has quorum in a partition that the user has given up.
+    case stop
+
     /// corosync is stopped and disabled on purpose.
     case disabled
 
@@ -66,7 +69,10 @@ struct DaemonPlanner {
     if machine.runs(file), hasUnboundLink(machine) { return .restart() }
     if isStuckBehindNetworkFault(machine) { return .cutOff }
     // The user has given up this machine's partition, so its quorum ends even if it can't rejoin.
-    if machine.isQuorate, goal.keepsOnlyPartition(of: target) { return .restart() }
+    if machine.isQuorate, goal.keepsOnlyPartition(of: target) {
+      let isMove = goal.file != nil
+      return !isMove && isCutOff(machine) ? .stop : .restart()
+    }
     if isCutOff(machine) || hasUnreachableQuorum { return .cutOff }
 
     let hasRivalQuorum = machine.isQuorate
@@ -97,7 +103,8 @@ struct DaemonPlanner {
       from: pinningDroppedNames(in: loaded, on: machine), to: file,
       cluster: machine.clusterState, host: machine.hostFacts)
     let rules = HazardRuleSet.standard.besidesSplit.without(Hazard.ID.ofNewChangesOnly)
-    let verdict = ChangePlan.verdict(onCopy: Plan(change, rules: rules))
+    let verdict = ChangePlan.verdict(
+      onCopy: Plan(change, rules: rules), restoresNodeIDs: survey.confirmsNodeIDs(of: file))
     let objections = verdict.objections.map { objection in
       guard objection.id == RuleID.quorumLost.rawValue else { return objection.on(machine.label) }
       // The usual advice, to start the other nodes first, could cause a split brain here.

@@ -9,7 +9,7 @@ struct MachineStepPlanner {
     /// True if a member reloads; that reaches all members.
     let reloadsMembers: Bool
 
-    /// True if any corosync starts, restarts or reloads.
+    /// True if any corosync starts, stops, restarts or reloads.
     let touchesDaemons: Bool
 
     /// True if any corosync starts or restarts.
@@ -51,7 +51,7 @@ struct MachineStepPlanner {
       case .stuck(let node):
         plan.obstacles[machine.label] = node.cause(
           hasFile: machine.state.bytes == file.document.bytes)
-      case .cutOff: plan.cutOff.insert(machine.label)
+      case .cutOff, .stop: plan.cutOff.insert(machine.label)
       case .disabled: plan.obstacles[machine.label] = disabledCorosync(on: machine)
       case .reload(let objections), .restart(let objections): plan.objections += objections
       case .keep:
@@ -83,6 +83,7 @@ struct MachineStepPlanner {
     let mayLoseWrites = hasOwnWrites || overview.hasStaleQuorum
     steps.savesDatabase = mayLoseWrites && overview.touchesDaemons && machine.facts.proxmox != nil
 
+    if steps.daemon == .stop { planStayingStopped(&steps, on: machine) }
     if decision.joins {
       addServices(to: &steps, on: machine)
       // If no daemon is touched, no node joins, and a Pacemaker that was held back has to stay so.
@@ -93,15 +94,18 @@ struct MachineStepPlanner {
     }
 
     let faults = RepairedFaults(
-      machine: machine, steps: steps, action: decision.action, target: target)
+      machine: machine, steps: steps, action: decision.action, target: target,
+      survey: daemons.survey)
     steps.causes = faults.causes
     return steps
   }
 
   /// Returns what is wrong with the file and the key of a machine that gets no steps.
   func faultsOfFiles(on machine: SurveyedMachine) -> [Cause] {
-    RepairedFaults(machine: machine, steps: fileSteps(for: machine), action: nil, target: target)
-      .causes
+    let faults = RepairedFaults(
+      machine: machine, steps: fileSteps(for: machine), action: nil, target: target,
+      survey: daemons.survey)
+    return faults.causes
   }
 
   private func fileSteps(for machine: SurveyedMachine) -> Steps {
@@ -122,6 +126,15 @@ struct MachineStepPlanner {
     }
     steps.putsPacemakerAside = steps.startsCorosync && hasForeignCIB(machine)
     steps.startedServices = services(toStartOn: machine, steps)
+  }
+
+  /// Stops what a restart would stop, and leaves the starts to a later repair.
+  private func planStayingStopped(_ steps: inout Steps, on machine: SurveyedMachine) {
+    var restart = steps
+    restart.daemon = .restart
+    addServices(to: &restart, on: machine)
+    steps.stoppedServices = restart.stoppedServices
+    steps.deferredServices = restart.startedServices
   }
 
   private func services(toStartOn machine: SurveyedMachine, _ steps: Steps) -> [SystemService] {
@@ -236,6 +249,7 @@ extension DaemonPlanner.Decision {
     case .start: .start
     case .reload: .reload
     case .restart: .restart
+    case .stop: .stop
     case .keep, .cutOff, .disabled, .stuck: nil
     }
   }
@@ -244,7 +258,7 @@ extension DaemonPlanner.Decision {
   fileprivate var joins: Bool {
     switch self {
     case .keep, .start, .reload, .restart: true
-    case .cutOff, .disabled, .stuck: false
+    case .stop, .cutOff, .disabled, .stuck: false
     }
   }
 }

@@ -23,7 +23,7 @@ extension RepairPlan {
       switch phase {
       case .closeChanges: machine.closesChanges
       case .writeFilesFirst: machine.replacedFile != nil && machine.stallEnding != nil
-      case .stop: machine.daemon == .restart
+      case .stop: machine.stopsCorosync
       case .copyKey: machine.replacesKey
       case .writeFiles: machine.replacedFile != nil && machine.stallEnding == nil
       case .reload: machine.daemon == .reload

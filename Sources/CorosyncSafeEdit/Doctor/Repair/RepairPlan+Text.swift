@@ -39,9 +39,10 @@ extension RepairPlan {
     var effects =
       SystemService.corosync.effects(.reload, on: labels { $0.daemon == .reload })
       + SystemService.corosync.effects(restart, on: restarted)
+      + SystemService.corosync.effects(.stop, on: labels { $0.daemon == .stop })
       + SystemService.corosync.effects(.start, on: labels { $0.daemon == .start })
     for machine in machines {
-      let stopped = machine.daemon == .restart ? machine.stoppedServices : []
+      let stopped = machine.stopsCorosync ? machine.stoppedServices : []
       let started = servicesExpectedToStart(machine)
       for service in stopped {
         let action = started.contains(service) ? restart : .stop
@@ -153,7 +154,7 @@ extension RepairPlan {
   private func titles(of steps: MachineSteps) -> [String] {
     func names(_ services: [SystemService]) -> String { list(services.map { escaped($0.name) }) }
     var titles = preparations(of: steps)
-    if steps.daemon == .restart {
+    if steps.stopsCorosync {
       titles.append("stop \(names(steps.stoppedServices + [.corosync]))")
     }
     titles += replacements(of: steps)
@@ -189,11 +190,14 @@ extension RepairPlan.Question {
   /// Returns what the user keeps with one of the ``candidates``, such as "the key of uno".
   func name(of candidate: RepairTarget) -> String {
     if subject == .key { return "the key of \(escaped(candidate.source))" }
-    let isChoiceOfPartition = Set(candidates.map(\.working?.ids)).count > 1
-    if isChoiceOfPartition, let partition = candidate.working {
-      return "the partition of \(partition.names)"
+    var file = RepairPlan.name(of: candidate)
+    if let conflict = candidate.conflict {
+      file += ", in which \(escaped(conflict.label)) has nodeid \(conflict.written)"
     }
-    return RepairPlan.name(of: candidate)
+    let isChoiceOfPartition = Set(candidates.map(\.working?.ids)).count > 1
+    guard isChoiceOfPartition, let partition = candidate.working else { return file }
+    let areFilesAlike = candidates.allSatisfy { $0.file.runsLike(candidate.file, isExact: true) }
+    return "the partition of \(partition.names)" + (areFilesAlike ? "" : ", with \(file)")
   }
 }
 

@@ -6,6 +6,8 @@ package struct RepairPlan: Sendable {
   struct MachineSteps: Equatable {
     enum DaemonAction {
       case start, restart
+      /// The machine can't join the others, and stays stopped.
+      case stop
       /// The machine stays a member, and loads the file along with the other members.
       case reload
     }
@@ -48,9 +50,13 @@ package struct RepairPlan: Sendable {
     /// The services that are started after corosync, in this order.
     var startedServices: [SystemService] = []
 
+    /// The services that the repair which starts a corosync that stays stopped has to start too.
+    var deferredServices: [SystemService] = []
+
     /// True if there is no step: all but the label and the causes have their default values.
     var isEmpty: Bool { self == MachineSteps(label: label, causes: causes) }
     var startsCorosync: Bool { daemon == .start || daemon == .restart }
+    var stopsCorosync: Bool { daemon == .stop || daemon == .restart }
   }
 
   /// A content that somebody has written and no cluster has loaded; the repair replaces it.
@@ -89,7 +95,7 @@ package struct RepairPlan: Sendable {
   /// The labels of all machines that should be members at the end.
   var expectedMembers: [String] = []
 
-  /// The labels of the machines whose daemons are left as they are, for a fault of the network.
+  /// The labels of the machines that a fault of the network keeps out.
   var cutOff: Set<String> = []
 
   /// The labels of the machines that reload their key file if it turns out that they use another key.
@@ -137,12 +143,17 @@ package struct RepairPlan: Sendable {
   var interruptsQuorum = false
 
   /// True if there is anything to do.
-  package var hasWork: Bool { !machines.isEmpty || sharedFile != nil || !staleRecords.isEmpty }
+  package var hasWork: Bool { changesCluster || !staleRecords.isEmpty }
+
+  /// True if there is more to do than to close records.
+  var changesCluster: Bool { !machines.isEmpty || sharedFile != nil }
 
   /// The names that `--from` accepts to settle the ``question``.
   var choices: [String] { question?.candidates.map(\.source) ?? [] }
 
   subscript(label: String) -> MachineSteps? { machines.first { $0.label == label } }
+
+  func stopsCorosync(on label: String) -> Bool { self[label]?.stopsCorosync ?? false }
 
   /// True if the user, who has agreed to `other`, has agreed to this plan too.
   func isCovered(by other: RepairPlan) -> Bool {

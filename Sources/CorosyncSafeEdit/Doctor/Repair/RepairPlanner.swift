@@ -28,7 +28,7 @@ struct RepairPlanner {
     switch chooseTarget() {
     case .target(let target): chooseKeyAndPlanSteps(for: target)
     case .ambiguous(let candidates, let reason):
-      plan.question = .init(candidates: candidates, reason: reason)
+      plan.question = .init(among: candidates, reason: reason, in: survey)
     case .incomplete(let member, let file): plan.incomplete = (member, file)
     case .none: break
     }
@@ -50,6 +50,10 @@ struct RepairPlanner {
   /// True if the machine has the record of an earlier repair, which no later one will need.
   private func hasStaleRecord(_ machine: SurveyedMachine) -> Bool {
     guard machine.repairRecord != nil else { return false }
+    // What an ended repair has recorded about the network is needed until corosync starts again.
+    if machine.recalledFault != nil, !machine.hasInterruptedRepair {
+      return plan[machine.label]?.daemon == .start
+    }
     guard machine.isPacemakerHeldBack else { return true }
     // The record of a held-back Pacemaker is needed until a repair starts that Pacemaker.
     return plan[machine.label]?.startedServices.contains(.pacemaker) == true

@@ -24,13 +24,15 @@ struct RepairRisks {
   }
 
   private func assessStops(_ plan: inout RepairPlan) {
-    let stopped = plan.machines.filter { $0.daemon == .restart }.compactMap { survey[$0.label] }
+    let stopped = plan.machines.filter(\.stopsCorosync).compactMap { survey[$0.label] }
     let costsQuorum = costsQuorum(stopping: stopped)
     for machine in stopped {
       let isNode = machine.runsOwnCluster || machine.hasStaleCopy
       let hasResources = !machine.activeResources.isEmpty
       guard isNode || hasResources else { continue }
-      plan.objections += objections(toStopping: machine, costsQuorum).map { $0.on(machine.label) }
+      let restarts = plan[machine.label]?.daemon == .restart
+      plan.objections += objections(toStopping: machine, restarts: restarts, costsQuorum)
+        .map { $0.on(machine.label) }
     }
     let stopsOtherPartition = stopped.contains { $0.hasQuorumToLose && !target.hasMember($0) }
     let isRequested = goal.startsCold || goal.keepsOnlyPartition(of: target)
@@ -45,8 +47,7 @@ struct RepairRisks {
     let quorate = stopped.filter { $0.hasQuorumToLose || target.hasMember($0) }
     guard !quorate.isEmpty else { return }
     plan.interruptsQuorum = true
-    plan.warnings.append(
-      "\(list(quorate.map { escaped($0.label) })) will lose quorum while corosync restarts")
+    plan.warnings += warnings(ofStopping: quorate, in: plan)
     if plan.machines.contains(where: \.savesDatabase) {
       // A command that supplies its own file has no `--from`.
       let choice = goal.file == nil ? "--from" : "the choice of a partition"
@@ -56,19 +57,49 @@ struct RepairRisks {
     }
   }
 
+  /// Returns the warnings that name every node which loses quorum when these machines stop.
+  private func warnings(ofStopping quorate: [SurveyedMachine], in plan: RepairPlan) -> [String] {
+    let stayingStopped = quorate.map(\.label).filter { plan[$0]?.daemon == .stop }
+    let partitions = quorate.uniqued(on: \.memberIDs).map(survey.partition(of:))
+    let leftBehind = partitions.filter { losesQuorum($0, without: quorate) }
+      .flatMap { $0.machines.map(\.label) + $0.unreachedMembers }
+    let losers = (quorate.map(\.label) + leftBehind).uniqued()
+      .filter { !stayingStopped.contains($0) }
+
+    var warnings = stayingStopped.map { label in
+      let faults = survey.faultsOfNetwork(keepingOut: [label], with: target.file)
+      let isFiltered = faults.contains { $0.cause.kind == .portFiltered }
+      let cure = isFiltered ? "the port is open" : "it can reach the other nodes"
+      return "\(escaped(label)) will lose quorum, and stays stopped until \(cure)"
+    }
+    if !losers.isEmpty {
+      let restarts = quorate.count > stayingStopped.count
+      let names = list(losers.map { escaped($0) })
+      warnings.append("\(names) will lose quorum\(restarts ? " while corosync restarts" : "")")
+    }
+    return warnings
+  }
+
   /// True if the rest of the working partition has no quorum without these machines.
   private func costsQuorum(stopping stopped: [SurveyedMachine]) -> Bool {
     guard let working = target.working, stopped.contains(where: working.contains) else {
       return false
     }
-    let rest = working.ids.subtracting(stopped.filter(working.contains).compactMap(\.state.nodeID))
-    return working.machines.contains { member in
+    return losesQuorum(working, without: stopped)
+  }
+
+  private func losesQuorum(_ partition: Partition, without stopped: [SurveyedMachine]) -> Bool {
+    let leaving = stopped.filter(partition.contains).compactMap(\.state.nodeID)
+    let rest = partition.ids.subtracting(leaving)
+    return partition.machines.contains { member in
       let votes = QuorumSettings(member.running?.configuration ?? target.file)
       return !votes.canBeQuorate(rest, withDevice: member.facts.votes?.device == "cast")
     }
   }
 
-  private func objections(toStopping machine: SurveyedMachine, _ costsQuorum: Bool) -> [Objection] {
+  private func objections(toStopping machine: SurveyedMachine, restarts: Bool, _ costsQuorum: Bool)
+    -> [Objection]
+  {
     let workloads = machine.workloads
     // Without quorum, a watchdog or DLM has nothing left to lose. Resources may still be running.
     var objections =
@@ -79,7 +110,8 @@ struct RepairRisks {
     objections.append(
       Objection(
         forcedBy: Workloads.CheckID.resourcesDisrupted,
-        "corosync has to restart, which stops Pacemaker and \(list(resources))",
+        "corosync has to \(restarts ? "restart" : "stop"), which stops Pacemaker and "
+          + list(resources),
         advice: "move or stop the resources first"))
     return objections
   }
@@ -162,7 +194,7 @@ struct RepairRisks {
 
   /// Warns if a Pacemaker keeps running through a cold start.
   private func warnOfFencing(_ plan: inout RepairPlan) {
-    let running = survey.machines.filter { $0.runsOwnCluster && plan[$0.label]?.daemon != .restart }
+    let running = survey.machines.filter { $0.runsOwnCluster && !plan.stopsCorosync(on: $0.label) }
     if running.contains(where: { $0.state[.pacemaker].isRunning }) {
       plan.warnings.append("once there is quorum, Pacemaker will fence nodes that have not joined")
     }

@@ -21,6 +21,9 @@ struct RepairTarget {
 
   var isChosenByUser = false
 
+  /// The daemon that speaks against the file as one of several choices; nil if none does.
+  var conflict: NodeIDConflict?
+
   var isRaised: Bool { original != nil }
 
   /// True if the file is what a member of the ``working`` partition runs.

@@ -8,6 +8,7 @@ struct RepairedFaults {
   /// What its daemon needs for its own sake, without a reload that only other members need.
   let action: RepairPlan.MachineSteps.DaemonAction?
   let target: RepairTarget
+  let survey: Survey
 
   /// The cluster's file, without the raised `config_version` that the repair may give it.
   private var file: Configuration { target.original ?? target.file }
@@ -17,10 +18,10 @@ struct RepairedFaults {
     if machine.runsExample, !steps.isEmpty {
       return [.repairable(.exampleRuns, "corosync runs the package's example configuration")]
     }
-    if action == .restart, hasRivalQuorum {
+    if action == .restart || action == .stop, hasRivalQuorum {
       return [.repairable(.fileDiffers, "split brain: it is quorate in a partition of its own")]
     }
-    let ofFiles = [fileFault, keyFault].compactMap(\.self)
+    let ofFiles = [nodeIDFault ?? fileFault, keyFault].compactMap(\.self)
     if !ofFiles.isEmpty { return ofFiles }
     guard let fault = daemonFault ?? textFault else { return [] }
     return [fault]
@@ -32,6 +33,22 @@ struct RepairedFaults {
   private var hasRivalQuorum: Bool {
     guard machine.isQuorate, !isMember, let working = target.working else { return false }
     return !working.hasDropped(machine)
+  }
+
+  /// The fault if the machine has loaded a wrong nodeid, or would start with one.
+  private var nodeIDFault: Cause? {
+    guard action != nil || steps.replacedFile != nil, !machine.hasStaleCopy,
+      let own = machine.loaded ?? machine.file, own.isOfSameCluster(as: file)
+    else { return nil }
+    let ofCluster = survey.nodeIDConflicts(in: file)
+    if let conflict = ofCluster.first(where: { $0.label == machine.label }) {
+      return .repairable(
+        .fileDiffers,
+        "corosync runs as nodeid \(conflict.running), but the cluster's file has nodeid "
+          + "\(conflict.written) for this node")
+    }
+    let conflict = survey.nodeIDConflicts(in: own).first { !ofCluster.contains($0) }
+    return conflict.map { .repairable(.fileDiffers, $0.clause(about: "it")) }
   }
 
   private var fileFault: Cause? {

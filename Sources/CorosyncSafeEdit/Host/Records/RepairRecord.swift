@@ -18,11 +18,24 @@ struct RepairRecord: Codable {
     var absent: [String]?
   }
 
+  /// A fault that keeps a node out, and that no survey can measure while its corosync is stopped.
+  struct NetworkFault: Codable {
+    /// True if only corosync's port is closed; false if no packets pass.
+    let isClosedPort: Bool
+
+    /// The fault, and the way to fix it by hand, as one clause each.
+    let message: String
+    let remedy: String?
+  }
+
   /// The services that the repair has to start after corosync, by the labels of their machines.
   var services: [String: [SystemService]] = [:]
 
   /// The services that an ended repair has left stopped on this machine; nil if it has not ended.
   var heldBack: [SystemService]?
+
+  /// The fault for which the repair has left corosync stopped on this machine; nil for none.
+  var networkFault: NetworkFault?
 
   /// The move that the repair is a part of; nil for other repairs.
   var move: Move?

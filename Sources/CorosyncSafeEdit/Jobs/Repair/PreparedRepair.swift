@@ -198,7 +198,9 @@ package struct PreparedRepair {
         advice: "run the command again")
     }
     if let reason = runner.observer.interruption { throw Objection(message: reason) }
-    return RepairExecution(current, before, surveyor, runner, finishing: goal.move)
+    return RepairExecution(
+      current, before, surveyor, runner, networkFaults: diagnosis.network.findings,
+      finishing: goal.move)
   }
 
   /// The repair has worked if a fresh survey shows a whole cluster, which has lost nothing.
@@ -210,6 +212,8 @@ package struct PreparedRepair {
       let losses = RepairLosses(from: execution.survey, to: survey).descriptions
       let isRepaired = after.isHealthy && losses.isEmpty && execution.failures.isEmpty
       var findings = execution.causesOfFailedJoins + after.repairFindings
+      // The faults that this repair has recorded are among the causes of its failed joins.
+      findings.removeAll { $0.cause.isRecalled && execution.recordedFaults[$0.node ?? ""] != nil }
       if after.isWhole { findings.removeAll(where: \.isUsualAfterStart) }
       findings += after.shortfalls(besides: findings)
       let chooser = NextStepChooser(diagnosis: after, desk: surveyor.here, failed: [.repair])

@@ -10,7 +10,7 @@ extension RepairExecution {
     for label in labels(where: { $0.stallEnding == .kill }) { killDaemon(on: label) }
     for service in SystemService.stack {
       let stopping = labels { steps in
-        guard steps.daemon == .restart else { return false }
+        guard steps.stopsCorosync else { return false }
         return service == .corosync || steps.stoppedServices.contains(service)
       }
       perform(.service(service, .stop), on: stopping)
@@ -20,6 +20,9 @@ extension RepairExecution {
       failures.append(
         Objection(node: label, message: "corosync did not stop", advice: StallingNode.powerOff))
     }
+    let stayingStopped = labels { $0.daemon == .stop }
+    let causes = networkFaults.filter { !$0.machines.isDisjoint(with: stayingStopped) }
+    noteCauses(causes, of: stayingStopped)
     try requireQuorateMachines()
   }
 
@@ -122,7 +125,7 @@ extension RepairExecution {
       return objection.message
     }
     let joinsPacemaker = others.contains { other in
-      let keepsRunning = other.state[.pacemaker].isRunning && plan[other.label]?.daemon != .restart
+      let keepsRunning = other.state[.pacemaker].isRunning && !plan.stopsCorosync(on: other.label)
       guard keepsRunning, let id = id(of: other.label) else { return false }
       return cluster.members.contains(id)
     }

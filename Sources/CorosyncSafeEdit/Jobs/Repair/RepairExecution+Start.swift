@@ -110,9 +110,11 @@ extension RepairExecution {
       fail(label, Objection(node: label, message: message))
     }
     if let measured {
-      causesOfFailedJoins += measured.causes(keepingOut: outsiders, with: file)
+      noteCauses(measured.causes(keepingOut: outsiders, with: file), of: outsiders)
     } else {
-      causesOfFailedJoins += outsiders.compactMap { join.missingLinks(of: $0, in: survey) }
+      for label in outsiders {
+        if let cause = join.missingLinks(of: label, in: survey) { noteCauses([cause], of: [label]) }
+      }
     }
     // If a daemon could not be stopped, the next one could form a second quorate partition with it.
     if let failure = stops.failures().first { throw failure }
@@ -124,8 +126,7 @@ extension Survey {
   fileprivate func causes(keepingOut labels: [String], with file: Configuration)
     -> [DoctorReport.Finding]
   {
-    let ofNetwork = NetworkDiagnosis(network(of: possibleNodes, with: file)).findings
-      .filter { !$0.concerned.isDisjoint(with: labels) }
+    let ofNetwork = faultsOfNetwork(keepingOut: labels, with: file)
     guard ofNetwork.isEmpty else { return ofNetwork }
     let unloadedKey = Cause(
       kind: .keyDiffers,

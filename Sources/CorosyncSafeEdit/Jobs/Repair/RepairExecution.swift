@@ -12,6 +12,9 @@ final class RepairExecution {
 
   let plan: RepairPlan
   let survey: Survey
+
+  /// The faults of the network that were measured before the repair.
+  let networkFaults: [DoctorReport.Finding]
   let surveyor: Surveyor
   let runner: JobRunner
   private let record: JobRecord
@@ -34,7 +37,10 @@ final class RepairExecution {
   private(set) var deferredStarts: [Objection] = []
 
   /// The reasons why daemons have not joined, which no survey can see once they are stopped again.
-  var causesOfFailedJoins: [DoctorReport.Finding] = []
+  private(set) var causesOfFailedJoins: [DoctorReport.Finding] = []
+
+  /// Those of the causes that the record keeps, by the labels of the stopped machines.
+  private(set) var recordedFaults: [String: RepairRecord.NetworkFault] = [:]
   var savedEdits: [RepairOutcome.SavedEdit] = []
 
   /// The paths of the backups, by the labels of their machines.
@@ -42,13 +48,16 @@ final class RepairExecution {
 
   init(
     _ plan: RepairPlan, _ survey: Survey, _ surveyor: Surveyor, _ runner: JobRunner,
-    finishing move: RepairRecord.Move?
+    networkFaults: [DoctorReport.Finding], finishing move: RepairRecord.Move?
   ) {
     self.plan = plan
     self.survey = survey
+    self.networkFaults = networkFaults
     self.surveyor = surveyor
     self.runner = runner
-    let services = Dictionary(keepingFirst: plan.machines.map { ($0.label, $0.startedServices) })
+    let services = plan.machines.keyed(by: \.label).mapValues { steps in
+      steps.startedServices + steps.deferredServices
+    }
     let id = runner.newJobID()
     for label in plan.expectedMembers {
       runner.reach.logins.note(surveyor[label]?.target, of: label)
@@ -90,7 +99,7 @@ final class RepairExecution {
     let hasRealFailures = failures != deferredStarts
     let isMove = record.repair?.move != nil
     let isUnfinishedMove = isMove && hasRealFailures
-    if !isUnfinishedMove { closeRecords() }
+    if isUnfinishedMove { addFaultsToRecords() } else { closeRecords() }
   }
 
   /// Writes the record and stops the daemons that have to restart; a later repair starts them.
@@ -166,6 +175,15 @@ final class RepairExecution {
     failures.append(reason)
   }
 
+  /// Notes why the repair leaves corosync stopped on some machines.
+  func noteCauses(_ causes: [DoctorReport.Finding], of stopped: [String]) {
+    causesOfFailedJoins += causes
+    for label in stopped {
+      let own = causes.filter { $0.machines.contains(label) }
+      recordedFaults[label] = own.compactMap(RepairRecord.NetworkFault.init).first
+    }
+  }
+
   func holdPacemaker(on label: String, because reason: String) {
     let objection = Objection(node: label, message: "Pacemaker was not started: \(reason)")
     fail(label, objection)
@@ -218,19 +236,38 @@ final class RepairExecution {
     }
   }
 
-  /// Closes the record, except where the next repair needs it to start services.
+  /// Keeps the record, and adds why corosync is stopped on the machines that have not joined.
+  private func addFaultsToRecords() {
+    guard var details = record.repair else { return }
+    for label in recorded.sorted() {
+      guard let fault = recordedFaults[label] else { continue }
+      details.networkFault = fault
+      var extended = record
+      extended.details = details.encoded
+      // The result names the fault too, so a failure loses only the reminder.
+      _ = try? ask(label, .record(extended, replaced: nil))
+    }
+  }
+
+  /// Returns the services that the next repair has to start on a machine.
+  private func servicesLeft(on label: String) -> [SystemService] {
+    guard let steps = plan[label] else { return [] }
+    let left = steps.deferredServices + (failed.contains(label) ? steps.startedServices : [])
+    // Every repair starts the service of a quorum device, with or without a record.
+    return left.filter { $0 != .device }
+  }
+
+  /// Closes the record, except where it has services to start, or the reason for a stopped corosync.
   private func closeRecords() {
     var closed: [String] = []
     for label in recorded.sorted() {
-      // Every repair starts the service of a quorum device, with or without a record.
-      let services = plan[label]?.startedServices.filter { $0 != .device } ?? []
-      let hasServicesLeft = failed.contains(label) && !services.isEmpty
-      guard hasServicesLeft else {
+      let services = servicesLeft(on: label)
+      if services.isEmpty, recordedFaults[label] == nil {
         closed.append(label)
         continue
       }
       var ended = record
-      ended.details = RepairRecord(heldBack: services).encoded
+      ended.details = RepairRecord(heldBack: services, networkFault: recordedFaults[label]).encoded
       _ = try? ask(label, .record(ended, replaced: nil))
     }
     _ = answers(of: closed, to: .closeRecord(record.id))

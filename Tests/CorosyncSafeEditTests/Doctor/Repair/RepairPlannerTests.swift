@@ -459,3 +459,70 @@ extension RepairPlannerTests {
     #expect(plan["dos"]?.stallEnding == .orderlyStop && plan.phases.first == .writeFilesFirst)
   }
 }
+
+// MARK: A mistyped nodeid
+
+extension RepairPlannerTests {
+  private static let typo = file(version: 2).replacing("nodeid: 2", with: "nodeid: 22")
+
+  /// tres has reloaded the typo, and so has pushed dos out.
+  private var afterReloadOfTypo: [Machine] {
+    [
+      Machine(members: [1, 3]), Machine(members: [2]),
+      Machine(file: Self.typo, running: Self.typo, members: [1, 3]),
+    ]
+  }
+
+  @Test func `the file that fits the daemons is offered first`() throws {
+    let report = diagnosis(afterReloadOfTypo).report()
+    let cause = "tres knows dos as nodeid 22, but dos runs as 2"
+    #expect(report.causes.contains { $0.cause.message.hasSuffix(cause) })
+    let steps = report.next.steps
+    try #require(steps.count == 2)
+    #expect(
+      steps[0].clause == "to keep the running configuration of uno, config_version 1: "
+        + "corosync-edit doctor --fix --from uno")
+    #expect(steps[1].purpose?.hasSuffix("in which dos has nodeid 22") == true)
+  }
+
+  @Test func `a reload corrects a nodeid that no daemon has`() {
+    let plan = diagnosis(afterReloadOfTypo, from: "uno").plan
+    #expect(plan["uno"]?.daemon == .reload && plan["tres"]?.daemon == .reload)
+    #expect(plan.objections.isEmpty && !plan.interruptsQuorum)
+  }
+
+  @Test func `the plan names the members that lose quorum without a restart`() {
+    let plan = diagnosis(afterReloadOfTypo, from: "tres").plan
+    #expect(plan["uno"]?.daemon == .restart && plan["tres"]?.daemon != .restart)
+    #expect(plan.objections.map(\.id).contains("node-id-changed"))
+    #expect(plan.warnings.contains("uno and tres will lose quorum while corosync restarts"))
+  }
+
+  @Test func `an outsider with a mistyped nodeid is told so`() {
+    let member = Machine(members: [1, 2])
+    let plan = plan(member, member, Machine(file: Self.typo, running: Self.typo, members: [3]))
+    #expect(
+      plan["tres"]?.causes.map(\.message) == ["it knows dos as nodeid 22, but dos runs as 2"])
+  }
+
+  @Test func `a file that all members run is not blamed for the nodeid of an outsider`() {
+    let member = Machine(file: Self.typo, running: Self.typo, members: [1, 3])
+    let plan = plan(member, Machine(members: [2]), member)
+    #expect(plan.machines.map(\.label) == ["dos"])
+    #expect(plan["dos"]?.causes.first?.message.hasPrefix("corosync runs as nodeid 2, ") == true)
+  }
+
+  @Test func `a choice of partitions says which file each has`() {
+    let newer = Self.file(version: 2, token: 9000)
+    let machines = [
+      Machine(members: [1], isQuorate: true),
+      Machine(file: newer, running: newer, members: [2], isQuorate: true),
+    ]
+    let question = diagnosis(machines).plan.question
+    #expect(
+      question?.candidates.compactMap { question?.name(of: $0) } == [
+        "the partition of dos, with the running configuration of dos, config_version 2",
+        "the partition of uno, with the running configuration of uno, config_version 1",
+      ])
+  }
+}
