@@ -186,7 +186,9 @@ final class Loaded: Sendable {
   init?(_ bytes: [UInt8], hosts: [String: String] = [:]) {
     let document = Document(bytes)
     let configuration = Configuration(document)
-    guard document.isWellFormed, !configuration.nodes.isEmpty else { return nil }
+    guard document.isWellFormed, !configuration.nodes.isEmpty, !bytes.hasWrongTotemVersion else {
+      return nil
+    }
     self.bytes = bytes
     version = configuration.totem.configVersion?.value ?? 0
     var places: [String: Int] = [:]
@@ -229,6 +231,11 @@ final class Loaded: Sendable {
     }
     settingsInUse = Dictionary(uniqueKeysWithValues: settings.map { ($0.key, $0.value) })
   }
+}
+
+extension [UInt8] {
+  /// True for a file with the mistake of ``BrokenCluster/Content/invalid``.
+  var hasWrongTotemVersion: Bool { contains(" version: 3\n".utf8) }
 }
 
 // MARK: The cluster

@@ -50,6 +50,7 @@ struct AdviceSimulation: AdvisedCluster {
     reply.leavesRecord = desk.hasJobRecord || desk.hasSeriesRecord
     reply.closesChange = hadOpenChange && !desk.hasOpenChange
     reply.losses = now.losses(since: before)
+    reply.hasStartedInVain = now.hasStartedDaemonBehindFilter(since: before)
     if isRepair { reply.losses += now.needlessRestarts(since: before) }
     return reply
   }

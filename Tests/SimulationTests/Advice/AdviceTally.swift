@@ -29,7 +29,7 @@ extension AdviceFollower.Flaw {
     switch self {
     case .unannouncedLoss, .forcedQuorum, .harmfulReturn: true
     case .refused, .defeated, .circle, .unexplained, .repeatedError, .falseCause, .stranded,
-      .detour, .failedRecovery, .needlessForce:
+      .detour, .failedRecovery, .needlessForce, .forgottenCause:
       false
     }
   }

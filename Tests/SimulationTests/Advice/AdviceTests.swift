@@ -11,7 +11,7 @@ import Testing
   /// Even seeds are broken clusters, and odd ones are interrupted changes and jobs.
   ///
   /// In every second broken cluster, a node that does not answer is only unplugged.
-  private static func trouble(_ seed: UInt64, _ variety: BrokenCluster.Variety) -> any Trouble {
+  static func trouble(_ seed: UInt64, _ variety: BrokenCluster.Variety) -> any Trouble {
     if seed.isMultiple(of: 4) { return BrokenCluster(seed: seed, variety).withDeadMachineUnplugged }
     if seed.isMultiple(of: 2) { return BrokenCluster(seed: seed, variety) }
     return InterruptedCommand(seed: seed)
@@ -47,6 +47,22 @@ import Testing
       tally.add(flaw, of: seed)
     }
     if SimulatedRuns.wanted != nil { print("\(SickHosts.name) from seed \(start): \(tally)") }
+  }
+
+  /// The tests have only the chosen runs of ``PairedFaultsTests``.
+  @Test(arguments: SimulatedRuns.starts)
+  func theOperatorArrivesBesideAnInvalidFileOrAFilter(from start: UInt64) throws {
+    guard SimulatedRuns.wanted != nil else { return }
+    guard SimulatedRuns.includes(PairedFaults.name, isSearch: true) else { return }
+    let results = KnownResults()
+    var tally = AdviceTally()
+    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(40)) {
+      let flaw = try follow(
+        PairedFaults(seed: seed), results, job: "'\(PairedFaults.name)'",
+        isSearch: SimulatedRuns.isSearching)
+      tally.add(flaw, of: seed)
+    }
+    if SimulatedRuns.wanted != nil { print("\(PairedFaults.name) from seed \(start): \(tally)") }
   }
 
   /// A run takes seconds, so the tests have only the chosen ones of ``OutageAdviceTests``.

@@ -75,15 +75,20 @@ struct OtherProgram {
     return { _ in node.files.put(Node.file, shared) }
   }
 
-  /// Adds the closing brace that a machine's own file lacks, as `lint --fix` or a person would.
+  /// Corrects the braces or the version in a machine's own file, as `lint --fix` or a person would.
   private static func correction(_ words: [String], of node: Node)
     -> ((inout World.State) throws -> Void)?
   {
     let isCorrection = words.contains(["edit", "--here"]) || words.contains(["lint", "--fix"])
+    guard isCorrection else { return nil }
+    if node.content.hasWrongTotemVersion {
+      let corrected = node.content.replacing(" version: 3\n".utf8, with: " version: 2\n".utf8)
+      return { _ in node.files.put(Node.file, corrected) }
+    }
     let braces = (["{", "}"] as [Unicode.Scalar]).map { brace in
       node.content.count { $0 == UInt8(ascii: brace) }
     }
-    guard isCorrection, braces[0] == braces[1] + 1 else { return nil }
+    guard braces[0] == braces[1] + 1 else { return nil }
     return { _ in node.files.put(Node.file, node.content + "}\n".utf8) }
   }
 }

@@ -30,6 +30,19 @@ extension World.State {
     }
   }
 
+  /// True if a daemon that a closed port keeps from a running one was started, and is stopped again.
+  func hasStartedDaemonBehindFilter(since before: World.State) -> Bool {
+    let closedPorts = site?.filters.filter(\.passesPings) ?? []
+    return closedPorts.contains { filter in
+      let ends = [filter.source, filter.target]
+      let wasStoppedAgain = ends.contains { node in
+        let daemon = nodes[node].corosync
+        return daemon.start != before.nodes[node].corosync.start && !daemon.isRunning
+      }
+      return wasStoppedAgain && ends.contains(where: runsCluster)
+    }
+  }
+
   /// True if a node with another file exchanges packets with some quorate members, but not with all.
   ///
   /// Simulated daemons just leave one node out, while real ones never settle.

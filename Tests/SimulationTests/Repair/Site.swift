@@ -196,6 +196,9 @@ extension World.State {
   /// Returns the message with which `corosync -t` refuses a content; nil if it accepts it.
   func refusal(of bytes: [UInt8], on node: Int) -> String? {
     guard site != nil else { return nil }
+    if bytes.hasWrongTotemVersion {
+      return "parse error in config: This totem parser can only parse version 2 configurations."
+    }
     guard let loaded = load(bytes, on: node) else { return "parser error: Missing closing brace" }
     if let path = loaded.keyPath, nodes[node].files.bytes(at: path) == nil {
       return "Could not open \(path): No such file or directory"

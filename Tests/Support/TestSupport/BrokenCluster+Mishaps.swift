@@ -53,6 +53,10 @@ extension BrokenCluster {
     case diskWiped
     case removedByOtherTool
 
+    // Only in the paired variety.
+    case fileInvalid
+    case invalidFileCopiedToAll
+
     /// The relative frequency in a cluster; 0 if it can't happen there.
     func weight(in cluster: BrokenCluster) -> Int {
       switch self {
@@ -85,6 +89,7 @@ extension BrokenCluster {
       case .diskWiped: cluster.isOnPmxcfs ? 0 : 6
       case .removedByOtherTool:
         cluster.isOnPmxcfs || cluster.hasDevice || cluster.past == .nodeRemoved ? 0 : 6
+      case .fileInvalid, .invalidFileCopiedToAll: 0
       }
     }
 
@@ -92,13 +97,40 @@ extension BrokenCluster {
       [
         .editCopiedToAll, .allStopped, .renumbered, .addressesEditedInPlace, .sharedFileOutdated,
         .structureCopiedToAll, .keysTouched, .portFilteredEverywhere, .deviceHostDown,
-        .nameServerDead, .removedByOtherTool,
+        .nameServerDead, .removedByOtherTool, .invalidFileCopiedToAll,
       ]
       .contains(self)
     }
   }
 
-  mutating func suffer(_ mishap: Mishap, on index: Int, using random: inout SplitMix64) {
+  mutating func sufferAnyMishaps(using random: inout SplitMix64) {
+    let count = random.chance(10) ? random.number(4...8) : random.pick([1, 1, 2, 2, 2, 3, 3])
+    for _ in 0..<count {
+      let choices = Mishap.allCases.flatMap { repeatElement($0, count: $0.weight(in: self)) }
+      sufferAnywhere(random.pick(choices), using: &random)
+    }
+  }
+
+  /// Causes an invalid file or a filter, and another fault.
+  mutating func sufferPair(using random: inout SplitMix64) {
+    let invalidFiles: [Mishap] = [.fileInvalid, .invalidFileCopiedToAll, .invalidFileCopiedToAll]
+    let filters: [Mishap] = [.portFiltered, .portFiltered, .portFilteredEverywhere, .oneWayLoss]
+    let others: [Mishap] = [
+      .renumbered, .renumbered, .renumbered, .addressChanged, .addressChanged, .allStopped,
+      .daemonStopped, .rebooted, .offlineDuringChange, .changedAlone, .keyReplaced, .cableCut,
+    ]
+    let isFiltered = random.chance(50)
+    // With `two_node`, the filter itself causes the other fault: a split brain.
+    let isOnlySplit = isFiltered && hasTwoNode && random.chance(50)
+    if !isOnlySplit { sufferAnywhere(random.pick(others), using: &random) }
+    sufferAnywhere(random.pick(isFiltered ? filters : invalidFiles), using: &random)
+  }
+
+  private mutating func sufferAnywhere(_ mishap: Mishap, using random: inout SplitMix64) {
+    suffer(mishap, on: random.number(0...machines.count - 1), using: &random)
+  }
+
+  private mutating func suffer(_ mishap: Mishap, on index: Int, using random: inout SplitMix64) {
     history.append(mishap.strikesAll ? "\(mishap)" : "\(mishap) \(index + 1)")
     switch mishap {
     case .editCopiedToAll:
@@ -149,6 +181,11 @@ extension BrokenCluster {
       isNameServerDead = true
     case .removedByOtherTool:
       removeLastNode(using: &random)
+    case .invalidFileCopiedToAll:
+      putOnAllNodes(.invalid)
+      if isOnPmxcfs { sharedFile = .invalid }
+      guard random.chance(60) else { return }
+      for index in machines.indices { machines[index].restart() }
     default:
       machines[index].suffer(mishap, using: &random)
     }
@@ -199,7 +236,7 @@ extension BrokenCluster {
 extension BrokenCluster.Machine {
   /// Starts corosync from the files, which fails if they are unusable.
   fileprivate mutating func restart() {
-    let canStart = file == .example || file != .broken && key != .missing
+    let canStart = file == .example || file != .broken && file != .invalid && key != .missing
     runs = canStart && cloneOf == nil && disabledService != .corosync ? file : nil
     runningKey = key
     wasRestarted = true
@@ -226,7 +263,8 @@ extension BrokenCluster.Machine {
       file = .older
     case .foreignFileCopied:
       file = .foreign
-    case .editedByHand, .versionRemoved, .fileBroken, .fileDeleted, .keyReplaced, .keyDeleted:
+    case .editedByHand, .versionRemoved, .fileBroken, .fileInvalid, .fileDeleted, .keyReplaced,
+      .keyDeleted:
       damageFiles(by: mishap, using: &random)
       if random.chance(mishap == .editedByHand ? 25 : 60) { restart() }
     case .reinstalled:
@@ -282,6 +320,7 @@ extension BrokenCluster.Machine {
     case .editedByHand: file = random.pick([.edited, .newer])
     case .versionRemoved: file = .unversioned
     case .fileBroken: file = .broken
+    case .fileInvalid: file = .invalid
     case .fileDeleted: file = nil
     case .keyReplaced: key = .other
     default: key = .missing

@@ -103,6 +103,7 @@ extension BrokenCluster {
         case .fewerLinks: version(6, token: 3000).replacingLine(of: "ring1_addr") { _ in [] }
         case .unversioned: version(5, token: 3000).replacingLine(of: "config_version") { _ in [] }
         case .broken: broken
+        case .invalid: version(6, token: 3000).replacingLine(of: "version") { _ in ["version: 3"] }
         case .foreign: foreign(on: machine)
         case .example: [Self.example]
         }

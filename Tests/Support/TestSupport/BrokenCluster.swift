@@ -23,6 +23,8 @@ public struct BrokenCluster: Sendable, Equatable {
     /// Also missing routes, interfaces that are down, a dead name server, a new address on one
     /// machine, an empty disk, and a node that another tool has removed. Only the simulation has these.
     case wide
+    /// An invalid file or a filter, beside a fault whose usual cure it can defeat.
+    case paired
   }
 
   /// A command that was run before the mishaps, and that is in the journals.
@@ -71,6 +73,8 @@ public struct BrokenCluster: Sendable, Equatable {
     case unversioned
     /// The current content without a closing brace.
     case broken
+    /// Version 6, which is well formed, but has `totem.version` 3.
+    case invalid
     /// Version 9 of the cluster `other`, whose only node is this machine, with nodeid 1.
     case foreign
     /// Debian's example: cluster `debian`, nodeid 1 at 127.0.0.1, no version and no encryption.
@@ -200,8 +204,8 @@ public struct BrokenCluster: Sendable, Equatable {
 
   /// The content of `/etc/pve/corosync.conf`; nil on a plain cluster.
   ///
-  /// It is `current`, `older`, or `renumbered`, which the reload has refused. A machine that has
-  /// moved to another cluster has that cluster's file there.
+  /// It is `current`, `older`, or an edit that the reload has refused. A machine that has moved to
+  /// another cluster has that cluster's file there.
   public internal(set) var sharedFile: Content?
 
   /// The mishaps in the order in which they happened, with the position of the machine.
@@ -211,7 +215,7 @@ public struct BrokenCluster: Sendable, Equatable {
     var random = SplitMix64(seed: seed ^ 0xB20C_E2C1)
     self.seed = seed
     self.variety = variety
-    let count = random.pick([2, 2, 3, 3, 3, 3, 4, 4, 5])
+    let count = random.pick(variety == .paired ? [2, 2, 2, 3, 3, 4] : [2, 2, 3, 3, 3, 3, 4, 4, 5])
     isOnPmxcfs = random.chance(30)
     hasPacemaker = !isOnPmxcfs && random.chance(40)
     hasDevice = count.isMultiple(of: 2) && random.chance(40)
@@ -221,10 +225,10 @@ public struct BrokenCluster: Sendable, Equatable {
     machines = Array(repeating: healthy, count: count)
     sharedFile = isOnPmxcfs ? .current : nil
     if variety != .basic { chooseKindAndPast(using: &random) }
-    let mishaps = random.chance(10) ? random.number(4...8) : random.pick([1, 1, 2, 2, 2, 3, 3])
-    for _ in 0..<mishaps {
-      let choices = Mishap.allCases.flatMap { repeatElement($0, count: $0.weight(in: self)) }
-      suffer(random.pick(choices), on: random.number(0...count - 1), using: &random)
+    if variety == .paired {
+      sufferPair(using: &random)
+    } else {
+      sufferAnyMishaps(using: &random)
     }
     if variety == .unfriendly || variety == .wide {
       usesHostNames = random.chance(40) || isNameServerDead

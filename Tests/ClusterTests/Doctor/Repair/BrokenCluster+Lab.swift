@@ -87,7 +87,7 @@ extension BrokenCluster {
         .fewerNodes, .fewerLinks:
         addresses != .new
       case .renumbered: addresses != .old
-      case .broken, .foreign, .example, nil: false
+      case .broken, .invalid, .foreign, .example, nil: false
       }
     }
   }

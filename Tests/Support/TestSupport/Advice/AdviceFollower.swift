@@ -16,6 +16,9 @@ public struct AdviceFollower {
     /// The quorum, members and resources that were lost while it ran.
     public var losses: [Loss] = []
 
+    /// True if the command has started a daemon behind a closed port, and has stopped it again.
+    public var hasStartedInVain = false
+
     /// True if the command has finished or undone a job, which was announced when that began.
     public var endsJob = false
 
@@ -51,6 +54,7 @@ public struct AdviceFollower {
     case harmfulReturn = "a node that was only unplugged does harm when it comes back"
     case repeatedError = "an error is printed twice"
     case falseCause = "an outside cause is named that is absent"
+    case forgottenCause = "a closed port is no longer named, although it is still closed"
     case stranded = "the advice ends before the cluster is whole"
     case detour = "the cluster is whole only after too many rounds"
   }
@@ -126,6 +130,7 @@ public struct AdviceFollower {
     var made: Set<Attempt> = []
     var last = first
     var rounds = 0
+    var closedPorts: [NamedCause] = []
     self.first = first
     transcript = []
     try read(first)
@@ -133,6 +138,7 @@ public struct AdviceFollower {
 
     while choices.count < Self.patience {
       if last.isDiagnosis { try requireCause(in: last, on: cluster) }
+      if last.command == doctor { try requireMention(of: &closedPorts, in: last, on: cluster) }
       try refuseForcedQuorum(in: last, on: cluster)
       var attempts = try attempts(after: last, orElse: doctor, besides: made, on: cluster)
       if judgesRecovery, !last.isOutdated { attempts += attempts.flatMap(doubts) }
@@ -195,13 +201,15 @@ public struct AdviceFollower {
   ) throws -> [Attempt] {
     let state = try cluster.state()
     let output = cluster.fillingPlaceholders(in: reply.output, on: reply.command.node)
+    let causes = reply.isDiagnosis ? try fixableCauses(namedIn: reply, on: cluster) : []
+    // The operator has looked for what the last repair found, and it is gone.
+    let isRecalledCauseGone = reply.namedCauses.contains(where: \.isRecalled) && causes.isEmpty
     var attempts = PrintedAdvice.offers(
-      in: output, of: reply.command, isCauseFixed: reply.isCauseFixed
+      in: output, of: reply.command, isCauseFixed: reply.isCauseFixed || isRecalledCauseGone
     )
     .filter { $0.allSatisfy(cluster.canRun) }
     .map { Attempt(state: state, offer: $0) }
     .filter { !($0.isInquiry && made.contains($0)) }
-    let causes = reply.isDiagnosis ? try fixableCauses(namedIn: reply, on: cluster) : []
     if !causes.isEmpty {
       // To ask again is what the fix by hand ends with.
       attempts.removeAll(where: \.isInquiry)
@@ -215,10 +223,26 @@ public struct AdviceFollower {
     -> [NamedCause]
   {
     let desk = report.command.node
-    let named = NamedCause.all(in: report.output, on: desk)
-    let absent = named.filter { cluster.presence(of: $0, seenFrom: desk) == .absent }
+    let named = report.namedCauses
+    let absent = named.filter { cause in
+      !cause.isRecalled && cluster.presence(of: cause, seenFrom: desk) == .absent
+    }
     guard absent.isEmpty else { throw failure(.falseCause, absent.map { "there is no \($0)" }) }
     return named.filter { cluster.presence(of: $0, seenFrom: desk) == .fixable }
+  }
+
+  /// Throws if a report names no fault of the network, although a port of the previous report is
+  /// still closed; then takes the ports of this report.
+  private func requireMention(
+    of closedPorts: inout [NamedCause], in report: Reply, on cluster: some AdvisedCluster
+  ) throws {
+    let desk = report.command.node
+    let remaining = closedPorts.filter { cluster.presence(of: $0, seenFrom: desk) == .fixable }
+    let named = report.namedCauses
+    guard remaining.isEmpty || named.contains(where: { [.filter, .path].contains($0.kind) }) else {
+      throw failure(.forgottenCause, remaining.map { "there is still a \($0)" })
+    }
+    closedPorts = named.filter { $0.kind == .filter }
   }
 
   private mutating func fix(
@@ -253,10 +277,15 @@ public struct AdviceFollower {
     var reply = advice
     for command in offer {
       let before = try cluster.state()
+      let hasKnownFilter = advice.namedCauses.contains { cause in
+        cause.kind == .filter
+          && cluster.presence(of: cause, seenFrom: advice.command.node) == .fixable
+      }
       reply = try enter(command, on: cluster)
       let isRefused = try reply.isRefusal && cluster.state() == before
       if reply.status == 64 || isRefused && !advice.isOutdated { throw failure(.refused) }
       if advice.namesFullDisk, reply.output.contains("ENOSPC") { throw failure(.defeated) }
+      if hasKnownFilter, reply.hasStartedInVain { throw failure(.defeated) }
       if judgesRecovery, reply.isFailedRecovery, !advice.isOutdated {
         throw failure(.failedRecovery)
       }
@@ -333,6 +362,8 @@ extension AdviceFollower.Reply {
     let hasRolledBackOpenStep = status == 4 && closesChange
     return !hasRolledBackOpenStep
   }
+
+  fileprivate var namedCauses: [NamedCause] { NamedCause.all(in: output, on: command.node) }
 
   fileprivate var namesFullDisk: Bool { output.contains("no space is left") }
 

@@ -51,6 +51,9 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
   /// The parts that are named for a ``Kind/path`` or a ``Kind/silence``, which are only symptoms.
   public var parts: Set<Part> = []
 
+  /// True if the output says only that an earlier repair has found it, so that it may be gone.
+  public var isRecalled = false
+
   public var description: String { "\(kind) of \(nodes.isEmpty ? ["all"] : nodes)" }
 
   /// The words by which each kind is recognized; the first match counts.
@@ -82,11 +85,24 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
   public static func all(in output: String, on desk: String) -> [NamedCause] {
     let finding = /(?m)^(?:error:|warning:|note:(?=.* could not be checked)) (.*)(\n  hint: .*)?/
     return output.matches(of: finding).flatMap { match in
-      messages(forEachMachineIn: match.1).flatMap { message in
+      messages(forEachMachineIn: match.1).flatMap { message -> [NamedCause] in
         let hint = match.2 ?? ""
+        if let recalled = message.firstMatch(of: /the last repair .* it found that (.*)/) {
+          return recalledCauses(in: recalled.1, hint: hint, on: desk)
+        }
         return causes(in: message, hint: hint, on: desk)
           + additionalCauses(in: message, hint: hint, on: desk)
       }
+    }
+  }
+
+  private static func recalledCauses(in message: Substring, hint: Substring, on desk: String)
+    -> [NamedCause]
+  {
+    causes(in: message, hint: hint, on: desk).map { cause in
+      var cause = cause
+      cause.isRecalled = true
+      return cause
     }
   }
 

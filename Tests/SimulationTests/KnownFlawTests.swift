@@ -1,0 +1,34 @@
+import TestSupport
+import Testing
+
+/// The flaws that `make search-flaws` keeps finding; a test fails when its flaw is gone.
+@Suite(.slowInDebugBuild, .verySlow) struct KnownFlawTests {
+  @Test(
+    arguments: [
+      (7_700_000_719, "a missing key is named first, because no filter is measured without ssh"),
+      (7_700_004_788, "a filter is blamed, where a node without ssh has dropped a link"),
+      (7_700_004_533, "the judge rejects a missing address as the first cause"),
+      (7_700_001_267, "the repair asks for a choice where the judge sees no need"),
+      (7_700_002_082, "Pacemaker stays stopped after a power failure, which the result reports"),
+    ] as [(UInt64, Comment)])
+  func `a repair passes the judge`(seed: UInt64, flaw: Comment) {
+    let result = RepairSimulation.run(
+      BrokenCluster(seed: seed, .unfriendly), results: KnownResults())
+    let kinds = result.failures.map(\.kind)
+    #expect(!kinds.contains(where: RepairTally.isHarm))
+    withKnownIssue(flaw) { #expect(kinds == []) }
+  }
+
+  @Test(
+    arguments: [
+      (27_010_072, "no living machine has the cluster's file, so no advice can arrive"),
+      (27_010_126, "a machine without a file advises a repair before any node was asked"),
+    ] as [(UInt64, Comment)])
+  func `the operator arrives`(seed: UInt64, flaw: Comment) throws {
+    try withKnownIssue(flaw) {
+      try AdviceTests.trouble(seed, .wide).followAdvice()
+    } matching: { issue in
+      (issue.error as? AdviceFollower.Failure)?.flaw.isHarm == false
+    }
+  }
+}
