@@ -152,8 +152,12 @@ extension RunningFileFinder {
     }
     if isVerifiedOnAllNodes(file) { return true }
     guard store.backend.distributes else { return isFileUntouchedSinceStart }
-    // pmxcfs starts a reload whenever it writes the local copy.
-    return !keys.isDamaged && file.isUsable && (try? store.nodeCopy()) == file.document.bytes
+    // pmxcfs starts a reload when it writes the local copy, except after nodes have rejoined. A file
+    // with other addresses was not reloaded: that would have been refused, and damaged the map.
+    guard !keys.isDamaged, file.isUsable, keys.configuration.links(movedIn: file).isEmpty else {
+      return false
+    }
+    return (try? store.nodeCopy()) == file.document.bytes
   }
 
   /// True if it is known that nobody has written the file since corosync started.
