@@ -112,6 +112,8 @@ import Testing
       1_500_000_104,
       // A killed `edit` is repeated: while its step is still open, and when its file is complete.
       1_500_000_071, 1_500_000_094,
+      // pmxcfs has put the old addresses back into the corrected local copies, without a reload.
+      4_486_158_266,
     ])
   func theAdviceFinishesARareRenumbering(seed: UInt64) {
     simulate("renumbering", from: seed, count: 1) {
@@ -242,6 +244,14 @@ import Testing
   ])
   func aJobOnAFailedNodeTakesNoQuorumFromTheOthers(job: SimulatedJob.Kind, seed: UInt64) {
     #expect(JobSimulation.run(job, seed: seed, tellsStory: false, results: .init()).failures == [])
+  }
+
+  /// A node's only link fails just as another one is added, which then brings the node back.
+  @Test func noRollbackRemovesALinkThatIsAboutToConnect() {
+    let seed: UInt64 = 4_486_158_371
+    let run = FailureSimulation.run(
+      FailureScenario(.series, seed: seed), seed: seed, tellsStory: false, results: .init())
+    #expect(run.result.failures == [])
   }
 
   /// A node reboots and rolls back alone, but joins before its corosync has sent that reload.

@@ -40,8 +40,9 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   /// stopped.
   private var interruption: String?
 
-  /// True once a node was asked to load the new content.
-  private var mayBeLoaded = false
+  /// The uptime at which a node was first asked to load the new content; nil before that.
+  private var startOfLoad: Duration?
+  private var mayBeLoaded: Bool { startOfLoad != nil }
 
   /// The harm for which the change is kept beside a dead link; empty if there is no such link.
   private var reasonsToKeep: [String] = []
@@ -71,7 +72,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
 
   mutating func loadAndVerify() -> [String] {
     if let reason = observer.interruption { return [reason] }
-    mayBeLoaded = true
+    startOfLoad = clock.uptime()
     failures = load(.new)
     if let interruption { return [interruption] }
     guard failures.isEmpty else { return lines(for: failures, in: edit.candidate) }
@@ -476,7 +477,8 @@ extension ChangeOfAllNodes {
 
   /// Returns the harm that a rollback would do, and the nodes that have answered; nil to roll back.
   private func hold() -> (reasons: [String], nodes: [NodeConnection])? {
-    guard mayBeLoaded else { return nil }
+    guard let startOfLoad else { return nil }
+    awaitMembersOnNewLinks(since: startOfLoad)
     let state = try? cluster?.state(within: .seconds(2))
     let harms: [(node: NodeConnection, harm: RollbackHarm)]
     if let state, state.quorum?.isQuorate ?? true {
@@ -488,6 +490,18 @@ extension ChangeOfAllNodes {
     }
     let reasons = RollbackHarm(merging: harms.map(\.harm)).holdReasons
     return reasons.isEmpty ? nil : (reasons, harms.map(\.node))
+  }
+
+  /// Gives the links that the change adds their time to connect, while members are missing.
+  ///
+  /// If an old link has just failed, a new one may be about to bring its node back. The rollback
+  /// would look harmless now, and then cut that node off again.
+  private func awaitMembersOnNewLinks(since start: Duration) {
+    let addsLink = !edit.candidate.links.allSatisfy(edit.live.links.contains)
+    let timeLeft = start + edit.candidate.timeToConnect - clock.uptime()
+    guard addsLink, timeLeft > .zero else { return }
+    let nodes = Set(group.map(\.node))
+    _ = try? cluster?.wait(within: timeLeft) { nodes.isSubset(of: $0.joinedIDs) }
   }
 
   /// Leaves a failed change to the guards if its rollback would do harm; otherwise returns nil.
