@@ -46,13 +46,21 @@ struct RepairCommand {
 }
 
 extension RepairPlan.Question {
-  /// Returns the command for each of the ``candidates``.
+  /// Returns the command for each of the ``candidates``, the best one first.
   func answers(in survey: Survey) -> [RepairCommand] {
-    candidates.map { candidate in
+    let answers = candidates.map { candidate in
       var answer = RepairCommand(source: candidate.source, in: survey)
       answer.purpose = "to keep \(name(of: candidate))"
       return answer
     }
+    guard let firstConflict = candidates.firstIndex(where: { $0.conflict != nil }) else {
+      return answers
+    }
+    // A daemon that a wrong nodeid has pushed out may go on reporting quorum. It has the right file
+    // too, but to keep its partition would restart the real members.
+    let fitting = answers[..<firstConflict]
+    return fitting.filter(\.objections.isEmpty) + fitting.filter { !$0.objections.isEmpty }
+      + answers[firstConflict...]
   }
 }
 

@@ -485,6 +485,15 @@ extension RepairPlannerTests {
     #expect(steps[1].purpose?.hasSuffix("in which dos has nodeid 22") == true)
   }
 
+  @Test func `the stale quorum of the node that was pushed out is not offered first`() {
+    var machines = afterReloadOfTypo
+    machines[1].isQuorate = true
+    let commands = diagnosis(machines).report().next.steps.map(\.command.description)
+    #expect(commands.count == 3)
+    #expect(commands.first == "corosync-edit doctor --fix --from uno")
+    #expect(commands.last?.contains("--from tres") == true)
+  }
+
   @Test func `a reload corrects a nodeid that no daemon has`() {
     let plan = diagnosis(afterReloadOfTypo, from: "uno").plan
     #expect(plan["uno"]?.daemon == .reload && plan["tres"]?.daemon == .reload)
