@@ -56,6 +56,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     // A node that is left out would keep the dead addresses.
     let excluded = nodes.filter { !repair.plan.expectedMembers.contains($0) }
     guard excluded.isEmpty else { throw .objected(repair.reasons(forLeavingOut: excluded)) }
+    if changesMembers { try refuseToStopMembers(in: repair) }
     self.repair = repair
 
     let effects =
@@ -70,6 +71,17 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     plan.checks.daemonsOfRejoin = repair.plan.daemons
     plan.checks.nodes = nodes
     return plan
+  }
+
+  /// Throws if the repair, which has looked at the machines anew, no longer keeps the members running.
+  private func refuseToStopMembers(in repair: PreparedRepair) throws(SafeEditError) {
+    let members = situation.renumbering?.members ?? []
+    guard members.contains(where: repair.plan.stopsCorosync(on:)) else { return }
+    throw .objected([
+      Objection(
+        message: "the cluster has changed during the checks",
+        advice: "to see its state: \(here: "corosync-edit doctor")")
+    ])
   }
 
   private func checkLinks(of file: Configuration) throws(SafeEditError) -> LinkPreflight.Findings {
