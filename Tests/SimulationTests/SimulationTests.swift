@@ -246,11 +246,17 @@ import Testing
     #expect(JobSimulation.run(job, seed: seed, tellsStory: false, results: .init()).failures == [])
   }
 
-  /// A node's only link fails just as another one is added, which then brings the node back.
-  @Test func noRollbackRemovesALinkThatIsAboutToConnect() {
-    let seed: UInt64 = 4_486_158_371
+  @Test(arguments: [
+    // A node's only link fails just as another one is added, which then brings the node back.
+    (FailureScenario.Kind.series, 4_486_158_371 as UInt64),
+    // The cut-off nodes would have quorum only with a file that they can't get to.
+    (.series, 8_408_863_166),
+    // The user types Ctrl-C before corosync has noticed that a node has lost its power.
+    (.change, 8_408_863_178), (.job, 8_408_863_372),
+  ])
+  func noRollbackMakesARareFailureWorse(_ kind: FailureScenario.Kind, seed: UInt64) {
     let run = FailureSimulation.run(
-      FailureScenario(.series, seed: seed), seed: seed, tellsStory: false, results: .init())
+      FailureScenario(kind, seed: seed), seed: seed, tellsStory: false, results: .init())
     #expect(run.result.failures == [])
   }
 

@@ -482,8 +482,8 @@ extension ChangeOfAllNodes {
     let state = try? cluster?.state(within: .seconds(2))
     let harms: [(node: NodeConnection, harm: RollbackHarm)]
     if let state, state.quorum?.isQuorate ?? true {
-      harms = group.filter { state.joinedIDs.contains($0.node) }
-        .rollbackHarms(within: RollbackHarm.timeToJudge, of: clock)
+      harms = group.filter { state.joinedIDs.contains($0.node) }.currentRollbackHarms(
+        timedBy: clock)
     } else {
       // This node may be the one that has failed, while ssh still reaches a quorate partition.
       harms = group.rollbackHarms(within: Self.patienceWithoutQuorum, of: clock)

@@ -7,10 +7,24 @@ extension [NodeConnection] {
   /// Each node sees only its own links. One that does not answer in time reports no harm, and its
   /// connection stays open for the rollback.
   func rollbackHarm(timedBy clock: any StoreClock) -> RollbackHarm {
-    RollbackHarm(merging: rollbackHarms(within: RollbackHarm.timeToJudge, of: clock).map(\.harm))
+    RollbackHarm(merging: currentRollbackHarms(timedBy: clock).map(\.harm))
   }
 
   /// Returns the same for each node that answers in time.
+  ///
+  /// A silent node may have just failed, which corosync notices only during the wait for it. So after
+  /// such a wait, the others are asked again.
+  func currentRollbackHarms(timedBy clock: any StoreClock)
+    -> [(node: NodeConnection, harm: RollbackHarm)]
+  {
+    let patience = RollbackHarm.timeToJudge
+    let start = clock.uptime()
+    let harms = rollbackHarms(within: patience, of: clock)
+    guard clock.uptime() - start > patience else { return harms }
+    return harms.map(\.node).rollbackHarms(within: patience, of: clock)
+  }
+
+  /// Asks the nodes once, and returns the answers that come in time.
   func rollbackHarms(within patience: Duration, of clock: any StoreClock)
     -> [(node: NodeConnection, harm: RollbackHarm)]
   {

@@ -17,7 +17,9 @@ struct RollbackJudge: ReadsLocalNode {
   func harm(in state: ClusterState) -> RollbackHarm {
     let isQuorate = state.quorum?.isQuorate ?? true
     let haveAllLoaded = state.joined.allSatisfy { $0.configVersion ?? 0 == live.version }
-    guard isQuorate, haveAllLoaded, let last = contents.last else { return RollbackHarm() }
+    guard isQuorate, haveAllLoaded, let first = contents.first, let last = contents.last else {
+      return RollbackHarm()
+    }
 
     let ofQuorum = lossOfQuorum(in: state)
     var harm = RollbackHarm(
@@ -26,9 +28,9 @@ struct RollbackJudge: ReadsLocalNode {
     if harm.losses.isEmpty { return harm }
     // On Proxmox VE nothing fences the other half of `two_node`, which is quorate too.
     let mayHaveTwoQuorateHalves = store.isOfProxmox && QuorumSettings(live).isTwoNodeInEffect
+    // The offline nodes get no further than the first content, unless that gives them quorum.
     harm.mayEndSplitBrain =
-      (ofQuorum != nil && mayHaveTwoQuorateHalves)
-      || contents.contains { mayHaveRival(with: $0, in: state) }
+      (ofQuorum != nil && mayHaveTwoQuorateHalves) || mayHaveRival(with: first, in: state)
     return harm
   }
 
