@@ -253,6 +253,8 @@ import Testing
     (.series, 8_408_863_166),
     // The user types Ctrl-C before corosync has noticed that a node has lost its power.
     (.change, 8_408_863_178), (.job, 8_408_863_372),
+    // The request to stop a new node arrives only when a split has ended.
+    (.job, 3_161_731_402),
   ])
   func noRollbackMakesARareFailureWorse(_ kind: FailureScenario.Kind, seed: UInt64) {
     let run = FailureSimulation.run(

@@ -32,11 +32,24 @@ package struct MachineAgent {
     while let request = try channel.message(NodeTaskEnvelope.self, within: .seconds(3600)) {
       let answer: NodeAnswer
       do {
+        try refuseAbandonedStop(request.task, on: channel)
         answer = try self.answer(to: request.task) ?? .done(doubts: [])
       } catch {
         answer = .refused(SafeEditError.problem(of: error))
       }
       try channel.send(NodeAnswerEnvelope(number: request.number, answer: answer))
+    }
+  }
+
+  /// Throws for a task that stops a service, if its sender has hung up or gone on to another one.
+  ///
+  /// A request that a dead network has held back arrives when that works again. By then, the other
+  /// nodes may need this one's vote.
+  private func refuseAbandonedStop(_ task: NodeTask, on channel: JSONLineChannel) throws {
+    switch task {
+    case .machine(.service(_, .stop), _), .machine(.restoreFiles, _):
+      if try channel.hasInput() { throw NodeRefusal("the request has arrived too late") }
+    default: break
     }
   }
 
