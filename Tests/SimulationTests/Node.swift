@@ -123,6 +123,7 @@ struct Corosync {
 
   /// The number of its starts.
   var start = 0
+  var startTime: Time = 0
 
   /// The versions that the nodes announced last.
   var versions: [Int: UInt64] = [:]
@@ -386,6 +387,7 @@ extension World.State {
     corosync.members = [node]
     corosync.joins = [node: 1]
     corosync.start = nodes[node].corosync.start + 1
+    corosync.startTime = now
     corosync.known = [node: corosync.start]
     corosync.versions = [node: loaded.version]
     nodes[node].corosync = corosync

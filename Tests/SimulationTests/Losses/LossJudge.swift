@@ -46,6 +46,9 @@ struct LossJudge {
   fileprivate(set) var lastHindrance: [Int: Time] = [:]
   fileprivate(set) var lastLackOfQuorum: [Int: Time] = [:]
 
+  /// For each node, the number of the last start of corosync that has had quorum.
+  fileprivate(set) var lastQuorateStart: [Int: Int] = [:]
+
   /// The last time at which two nodes were not members together.
   fileprivate(set) var lastSeparation: [Pair: Time] = [:]
   fileprivate(set) var causes: [Pair: Cause] = [:]
@@ -160,6 +163,7 @@ extension World.State {
     guard !hasQuorum(node) else {
       losses.quorate[node] = LossJudge.Standing(
         start: corosync.start, members: corosync.members, hasDeviceVote: hasVotingDevice(node))
+      losses.lastQuorateStart[node] = corosync.start
       return
     }
     losses.quorate[node] = nil
