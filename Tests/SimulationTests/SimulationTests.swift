@@ -134,6 +134,8 @@ import Testing
       1_000_000_095,
       // The advised repair is killed when only its record is left.
       1_500_000_205,
+      // Nobody has quorum, and only the moved node's daemon and machine know its new address.
+      8_989_260_874,
     ])
   func theAdviceFinishesARareMoveOfHostNames(seed: UInt64) {
     simulate("renumbering", from: seed, count: 1) {

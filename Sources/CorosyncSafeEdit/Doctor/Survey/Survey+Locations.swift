@@ -26,7 +26,10 @@ extension Survey {
   func pinningOutdatedNames(in file: Configuration, runBy kept: Partition? = nil) -> Configuration {
     var addresses: [String: String] = [:]
     for name in locations(in: file, runBy: kept) where name.isOutdated {
-      addresses[name.written] = name.inUse.first { $0 != name.agreedAddress }?.description
+      let outdated = name.inUse.filter { $0 != name.agreedAddress }
+      // If the machines disagree about the name, a daemon that has restarted may use its new address.
+      let former = outdated.first { !name.isOnMachine($0) } ?? outdated.first
+      addresses[name.written] = former?.description
     }
     return file.replacingHostNames(with: addresses)
   }
