@@ -31,4 +31,13 @@ import Testing
       (issue.error as? AdviceFollower.Failure)?.flaw.isHarm == false
     }
   }
+
+  @Test func `a renumbering beside a dead node is finished`() {
+    let seed: UInt64 = 8_688_388_911
+    let run = RenumberingSimulation.run(
+      RenumberingScenario(seed: seed), seed: seed, tellsStory: false, results: KnownResults())
+    withKnownIssue("a missing route to the dead node holds back the repair of the others") {
+      #expect(run.failures == [])
+    }
+  }
 }
