@@ -123,7 +123,10 @@ extension World.State {
   }
 
   private mutating func observeHindrances() {
-    for node in nodes.indices where isHindered(node) { losses.lastHindrance[node] = now }
+    for node in nodes.indices where isHindered(node) {
+      // The judge may get no other look before a busy daemon answers again.
+      losses.lastHindrance[node] = max(now, nodes[node].corosync.busyUntil)
+    }
     let isStalled =
       living.contains { programs[$0].isStopped && !programs[$0].isDead }
       || nodes.contains { $0.diskFault != nil || $0.diskDelay > 0 || $0.corosync.busyUntil > now }

@@ -25,8 +25,10 @@ extension World.State {
     }
     let loaded = pair.compactMap { reload.loaded[$0] }
     if loaded.count < pair.count { return .refusedOrLate }
-    guard Set(loaded).count > 1 else { return excuseForContent(of: number, pair) }
-    return reload.isForeign ? .foreignReload : .reloadInFlight
+    if Set(loaded).count > 1 { return reload.isForeign ? .foreignReload : .reloadInFlight }
+    // With a new encryption, the silence begins at the first load. A daemon may die before the second.
+    let hasFailed = pair.contains { !nodes[$0].corosync.isRunning && !wasStoppedOnPurpose($0) }
+    return excuseForContent(of: number, pair) ?? (hasFailed ? .failedMachine : nil)
   }
 
   /// Returns the excuse for the files of a reload, which disconnect two nodes; nil if there is none.
