@@ -43,7 +43,7 @@ struct WorkloadCheckTests {
   }
 
   @Test(arguments: [
-    ("restart", "[watchdog-armed]"), ("node remove dos --stop", "would lose quorum"),
+    ("restart", "[watchdog-armed]"), ("node remove dos --stop", "need the vote of dos for quorum"),
   ])
   func aResumedJobPassesTheChecksOfANewOne(command: String, objection: String) throws {
     try lab.killJob(command, atSystemctl: "stop corosync.service")
