@@ -212,6 +212,24 @@ struct SeparationTests {
     try expectAlone("dos", in: lab)
   }
 
+  @Test func aLocalPmxcfsThatDoesNotExitIsKilled() throws {
+    let lab = try cluster(of: 2)
+    defer { lab.takeDown() }
+    let folder = try lab.labFolder
+    try lab.require(
+      """
+      install /dev/stdin \(folder)/bin/pmxcfs <<'END'
+      #!/bin/sh
+      trap '' TERM
+      touch /run/ignores-sigterm
+      exec \(folder)/pmxcfs "$@"
+      END
+      """)
+    try lab.require(Self.separation(of: "dos"))
+    try lab.require("test -e /run/ignores-sigterm", on: "dos")
+    try expectAlone("dos", in: lab)
+  }
+
   @Test func aKilledJobIsRolledBackOrFinished() throws {
     let lab = try cluster(of: 2)
     defer { lab.takeDown() }

@@ -112,7 +112,7 @@ struct DoctorTests {
     Case(
       kind: .pmxcfsLocal,
       commands: [
-        "kill 815 && while kill -0 815 2>/dev/null; do sleep 1; done",
+        "kill 815; timeout 10 tail --pid=815 -f /dev/null || kill -KILL 815",
         "systemctl start pve-cluster",
       ]
     ) {
@@ -315,7 +315,7 @@ struct DoctorTests {
     let states = [member.state, Self.state(2).state, reinstalled.state]
     let cause = try #require(Diagnosis(of: states, here: "uno").report().causes.first)
     #expect(cause.id == "pmxcfs-local" && cause.commandsOn == "tres" && cause.isFatal)
-    #expect(cause.commands.count == 3 && cause.commands[1].hasSuffix("config.db.local"))
+    #expect(cause.commands.count == 4 && cause.commands[2].hasSuffix("config.db.local"))
   }
 
   @Test func aPmxcfsThatCouldNotStartAgainIsNotStopped() {

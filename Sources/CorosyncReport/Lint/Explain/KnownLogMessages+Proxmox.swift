@@ -99,9 +99,9 @@ extension KnownLogMessages {
     missing directory inode | new index | cant encode new index | memdb_recreate_vmlist failed
       critical: the database /var/lib/pve-cluster/config.db is damaged, and /etc/pve is not there on
         this node
-      do: if the other nodes have quorum, run "systemctl stop pve-cluster" here, move config.db to
-        another directory and keep it, and start pve-cluster, which resynchronizes from the other
-        nodes. On a standalone node, ask Proxmox for help first
+      do: if the other nodes have quorum, run "systemctl stop pve-cluster" here, move the files
+        config.db* to another directory and keep them, and start pve-cluster, which resynchronizes
+        from the other nodes. On a standalone node, ask Proxmox for help first
     Unable to resolve node name | Unable to read local node name | Unable to get local IP address
       critical: this machine's name does not resolve to one of its addresses, and /etc/pve is not
         mounted

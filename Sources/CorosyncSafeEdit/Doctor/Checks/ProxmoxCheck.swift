@@ -14,7 +14,14 @@ enum ProxmoxCheck: MachineCheck {
 
     var stop: ShellCommand {
       if isService { return "systemctl stop pve-cluster" }
-      return "p=$(cat /run/pve-cluster.pid); kill $p; tail --pid=$p -f /dev/null"
+      return "p=$(cat /run/pve-cluster.pid); \(Self.ending("$p"))"
+    }
+
+    /// Returns the command that ends a pmxcfs outside its service, even if it hangs as it exits.
+    static func ending(_ process: ShellCommand) -> ShellCommand {
+      let wait: ShellCommand =
+        "timeout \(PmxcfsTask.secondsToExit) tail --pid=\(process) -f /dev/null"
+      return "kill \(process); \(wait) || kill -KILL \(process)"
     }
 
     var restart: [ShellCommand] { isService ? ["systemctl restart pve-cluster"] : [stop, start] }
@@ -60,7 +67,7 @@ enum ProxmoxCheck: MachineCheck {
       if let hostNameFault {
         return .found(postponedRestart(.pmxcfsLocal, absence, for: hostNameFault))
       }
-      return problem(.pmxcfsLocal, starting: [InitSystem.ending(process), commands.start])
+      return problem(.pmxcfsLocal, starting: [Commands.ending("\(process)"), commands.start])
     case .standalone:
       // Local mode is right for a machine that is in no cluster.
       guard machine.configuration?.describesCluster == true else { return .skipped }
@@ -109,7 +116,9 @@ enum ProxmoxCheck: MachineCheck {
     }
     let database = Pmxcfs.database.string
     let backup = "\(database).local"
-    let commands = [stop, "mv --backup=numbered \(database) \(backup)", start]
+    // If pmxcfs had to be killed, its latest writes are only in a log beside the database.
+    let checkpoint: ShellCommand = "sqlite3 \(database) 'PRAGMA wal_checkpoint'"
+    let commands = [stop, checkpoint, "mv --backup=numbered \(database) \(backup)", start]
     // The messages below complete this clause with the path of the backup.
     let effect = "its own files, such as guest configurations, are then only in"
     let hasSource = machine.others.contains { other in

@@ -12,6 +12,12 @@ enum PmxcfsTask: Hashable, Sendable {
   /// End a `pmxcfs -l`, if one runs.
   case stopLocal
 
+  /// The seconds after SIGTERM at which pmxcfs is killed, as it is by its own service.
+  ///
+  /// Now and then it hangs as it exits, and /etc/pve hangs with it. SIGKILL loses no write: each one
+  /// is in the database's write-ahead log before pmxcfs answers.
+  static let secondsToExit = 10
+
   /// The seconds that each operation may take; pmxcfs waits 10 s for the lock of its database.
   private static let limit = 60
 
@@ -24,12 +30,20 @@ enum PmxcfsTask: Hashable, Sendable {
     case .startLocal: try Self.run("pmxcfs", ["-l"])
     case .stopLocal:
       guard let process = PmxcfsState.processStartedAlone() else { return }
-      kill(process, SIGTERM)
-      let hasEnded = SystemClock().poll(every: .milliseconds(100), within: .seconds(Self.limit)) {
-        ProcessTable().arguments(of: process)?.contains { $0.hasPrefix("-") } == true ? nil : true
+      if Self.end(process, with: SIGTERM, within: Self.secondsToExit) { return }
+      guard Self.end(process, with: SIGKILL, within: Self.limit) else {
+        throw NodeRefusal("pmxcfs -l (process \(process)) does not exit")
       }
-      if hasEnded == nil { throw NodeRefusal("pmxcfs -l (process \(process)) does not exit") }
     }
+  }
+
+  /// Sends a signal to a `pmxcfs -l`; returns true if it has exited in time.
+  private static func end(_ process: Int32, with signal: Int32, within seconds: Int) -> Bool {
+    kill(process, signal)
+    let hasEnded = SystemClock().poll(every: .milliseconds(100), within: .seconds(seconds)) {
+      ProcessTable().arguments(of: process)?.contains { $0.hasPrefix("-") } == true ? nil : true
+    }
+    return hasEnded != nil
   }
 
   private static func run(_ program: String, _ arguments: [String]) throws {

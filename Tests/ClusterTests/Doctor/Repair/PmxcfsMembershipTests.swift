@@ -41,6 +41,35 @@ struct PmxcfsMembershipTests {
     }
   }
 
+  @Test func theAdviceKeepsTheFilesOfAPmxcfsThatWasKilled() throws {
+    let lab = try LabCluster.withSSH(["--like-hosts"])
+    defer { lab.takeDown() }
+    try reinstallTres(in: lab)
+    try lab.require("echo own >/etc/pve/storage.cfg", on: "tres")
+    let cause = try #require(try lab.repair(on: "uno").answer.remaining.first)
+
+    // This is how the service stops a pmxcfs that hangs as it exits.
+    try lab.require(
+      "p=$(cat /run/pve-cluster.pid); kill -KILL $p; tail --pid=$p -f /dev/null", on: "tres")
+    try lab.require(cause.commands.joined(separator: " && "), on: "tres")
+    try lab.require(
+      """
+      sqlite3 /var/lib/pve-cluster/config.db.local "select data from tree where name = 'storage.cfg'"
+      """, on: "tres", prints: "own")
+    #expect(try lab.repair(on: "uno").answer.result == "healthy")
+  }
+
+  @Test func theAdviceEndsALocalPmxcfsThatDoesNotExit() throws {
+    let lab = try LabCluster.withSSH(["--like-hosts"])
+    defer { lab.takeDown() }
+    try lab.require("systemctl stop pve-cluster && (trap '' TERM; pmxcfs -l)", on: "tres")
+    let cause = try #require(try lab.repair(on: "uno").answer.remaining.first)
+    #expect(cause.cause == "pmxcfs-local" && cause.node == "tres")
+
+    try lab.require(cause.commands.joined(separator: " && "), on: "tres")
+    #expect(try lab.repair(on: "uno").answer.result == "healthy")
+  }
+
   /// Starts corosync on dos, after it has missed a change, and just after pmxcfs has looked for it.
   private func rejoinDosWithOutdatedPmxcfs(in lab: LabCluster) throws {
     try lab.require("systemctl stop corosync", on: "dos")
