@@ -72,7 +72,7 @@ struct LeaveClusterJob: Job {
     else { return }
     let names = list(offline.map { escaped($0.label) })
     throw StepFailure(
-      "without \(names), the members need the vote of \(nodes) for quorum",
+      "without \(names), the other nodes would lose quorum if \(nodes) stopped",
       advice: "bring \(names) back first")
   }
 

@@ -43,7 +43,7 @@ struct WorkloadCheckTests {
   }
 
   @Test(arguments: [
-    ("restart", "[watchdog-armed]"), ("node remove dos --stop", "need the vote of dos for quorum"),
+    ("restart", "[watchdog-armed]"), ("node remove dos --stop", "would lose quorum"),
   ])
   func aResumedJobPassesTheChecksOfANewOne(command: String, objection: String) throws {
     try lab.killJob(command, atSystemctl: "stop corosync.service")
@@ -58,6 +58,15 @@ struct WorkloadCheckTests {
     }
     let daemon = try lab.require("cat /run/corosync.pid", on: "dos")
     try lab.require("! corosync-edit recover --force members", prints: objection)
+    try lab.require("cat /run/corosync.pid", on: "dos", prints: daemon)
+  }
+
+  @Test func aResumedRemovalChecksTheWorkloadsAgain() throws {
+    try lab.killJob("node remove dos --stop", atSystemctl: "stop corosync.service")
+    try lab.require("mount -t tmpfs tmpfs /sys/kernel && mkdir -p /sys/kernel/dlm/data", on: "dos")
+    defer { _ = try? lab.require("umount /sys/kernel", on: "dos") }
+    let daemon = try lab.require("cat /run/corosync.pid", on: "dos")
+    try lab.require("! corosync-edit recover", prints: "[dlm-running]")
     try lab.require("cat /run/corosync.pid", on: "dos", prints: daemon)
   }
 
