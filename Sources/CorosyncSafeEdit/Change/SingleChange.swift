@@ -23,8 +23,13 @@ struct SingleChange: UsesEditContext {
 
   /// Chooses the files through which a content reaches the nodes of Proxmox VE.
   ///
-  /// A change writes the local copies first, which the nodes can roll back. With an `obstacle` to
-  /// that, it writes only the shared file.
+  /// A change writes the local copies first, which the nodes can roll back. If there is an obstacle
+  /// to that, it writes only the shared file.
+  static func choosingFiles(in context: EditContext) throws(SafeEditError) -> SingleChange {
+    try choosingFiles(in: context, despite: obstacle(in: context))
+  }
+
+  /// Makes the same choice for a caller that has looked for the obstacle already.
   static func choosingFiles(in context: EditContext, despite obstacle: ProxmoxFileChoice.Obstacle?)
     throws(SafeEditError) -> SingleChange
   {

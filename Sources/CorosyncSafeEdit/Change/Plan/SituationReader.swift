@@ -56,8 +56,7 @@ struct SituationReader: UsesEditContext {
 
   /// Reads the situation of a step, which starts from the file that the step before has written.
   func readStep() throws(SafeEditError) -> Reading {
-    let obstacle = try SingleChange.obstacle(in: context)
-    let change = try SingleChange.choosingFiles(in: context, despite: obstacle)
+    let change = try SingleChange.choosingFiles(in: context)
     let edit = try change.prepare(request)
     let work: Situation.Work = edit.isUnchanged ? .nothing : .step
     return (Situation(request: request, edit: edit, work: work), change)
@@ -140,8 +139,7 @@ extension SituationReader {
     } else {
       situation = try self.situation(of: transition)
     }
-    let obstacle = try SingleChange.obstacle(in: planning.context)
-    return (situation, try SingleChange.choosingFiles(in: planning.context, despite: obstacle))
+    return (situation, try SingleChange.choosingFiles(in: planning.context))
   }
 
   /// Returns a preparation that starts from the running file, and not from the file on disk.
