@@ -1,7 +1,8 @@
 import TestSupport
 import Testing
 
-/// The flaws that `make search-flaws` keeps finding; a test fails when its flaw is gone.
+/// The flaws that new seeds keep finding, in the product or in a judge; a test fails when its flaw
+/// is gone.
 @Suite(.slowInDebugBuild, .verySlow) struct KnownFlawTests {
   @Test(
     arguments: [
@@ -29,6 +30,36 @@ import Testing
       try AdviceTests.trouble(seed, .wide).followAdvice()
     } matching: { issue in
       (issue.error as? AdviceFollower.Failure)?.flaw.isHarm == false
+    }
+  }
+
+  @Test(
+    arguments: [
+      (8_688_388_896, false, "the judge has no excuse for a daemon that dies between two loads"),
+      (8_688_388_881, true, "the judge does not see a daemon that was busy between its looks"),
+    ] as [(UInt64, Bool, Comment)])
+  func `a change of the encryption passes the judge`(seed: UInt64, onPmxcfs: Bool, flaw: Comment) {
+    let failures = SeriesSimulation.run(.encryption, seed: seed, onPmxcfs: onPmxcfs).failures
+    withKnownIssue(flaw) { #expect(failures == []) }
+  }
+
+  @Test func `a repeated removal loses only its own node`() throws {
+    try expectLoss(
+      in: AdviceTests.trouble(AdviceTests.seedOfRepeatedRemoval, .wide),
+      "the judge wants a warning about the node that the user removes")
+  }
+
+  @Test func `a cable may fail while the reload is on its way`() throws {
+    try expectLoss(
+      in: CommandInOutage(seed: 4_486_158_343),
+      "no member learns that the cut-off node has loaded the file, so the rollback is not held")
+  }
+
+  private func expectLoss(in trouble: any Trouble, _ flaw: Comment) throws {
+    try withKnownIssue(flaw) {
+      try trouble.followAdvice()
+    } matching: { issue in
+      (issue.error as? AdviceFollower.Failure)?.flaw == .unannouncedLoss
     }
   }
 

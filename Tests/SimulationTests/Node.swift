@@ -123,7 +123,6 @@ struct Corosync {
 
   /// The number of its starts.
   var start = 0
-  var startTime: Time = 0
 
   /// The versions that the nodes announced last.
   var versions: [Int: UInt64] = [:]
@@ -387,7 +386,6 @@ extension World.State {
     corosync.members = [node]
     corosync.joins = [node: 1]
     corosync.start = nodes[node].corosync.start + 1
-    corosync.startTime = now
     corosync.known = [node: corosync.start]
     corosync.versions = [node: loaded.version]
     nodes[node].corosync = corosync
@@ -508,7 +506,7 @@ extension World.State {
     }
     checkMajorities()
     tell("corosync loads version \(new.version) on \(node + 1)")
-    recordLoad(on: node, in: reload)
+    losses.reloads[reload].loaded[node] = input(of: node)
     for member in nodes.indices where nodes[member].corosync.members.contains(node) {
       if areConnected(member, node) { nodes[member].corosync.versions[node] = new.version }
     }

@@ -271,12 +271,6 @@ import Testing
     #expect(run.excuses.isSubset(of: [.failedMachine]))
   }
 
-  /// A daemon dies between two loads of one reload, or is too busy for its guard to roll back.
-  @Test(arguments: [(8_688_388_896 as UInt64, false), (8_688_388_881, true)])
-  func aFailedDaemonExplainsASplitOverEncryption(seed: UInt64, onPmxcfs: Bool) {
-    #expect(SeriesSimulation.run(.encryption, seed: seed, onPmxcfs: onPmxcfs).failures == [])
-  }
-
   /// The node on which the change is repeated has got the short timers with `sync`.
   @Test func aRepeatedChangeRemovesFetchedShortTimers() {
     #expect(SeriesSimulation.run(.encryption, seed: 1_000_001_028, onPmxcfs: true).failures == [])

@@ -8,6 +8,9 @@ import Testing
   /// One machine is wiped and the other has joined another cluster, so no advice can arrive.
   private static let seedWithoutCluster: UInt64 = 1_000_000_026
 
+  /// The user's own `node remove` is repeated; ``KnownFlawTests`` follows that advice.
+  static let seedOfRepeatedRemoval: UInt64 = 1_000_000_009
+
   /// Even seeds are broken clusters, and odd ones are interrupted changes and jobs.
   ///
   /// In every second broken cluster, a node that does not answer is only unplugged.
@@ -28,7 +31,7 @@ import Testing
         let failure = #expect(throws: AdviceFollower.Failure.self) { try trouble.followAdvice() }
         #expect(failure?.flaw == .stranded)
         tally.add(failure?.flaw, of: seed)
-      } else {
+      } else if seed != Self.seedOfRepeatedRemoval {
         tally.add(try follow(trouble, results, isSearch: SimulatedRuns.isSearching), of: seed)
       }
     }
@@ -37,49 +40,26 @@ import Testing
 
   @Test(arguments: SimulatedRuns.starts)
   func theOperatorArrivesBesideSickHosts(from start: UInt64) throws {
-    guard SimulatedRuns.includes(SickHosts.name, isSearch: true) else { return }
-    let results = KnownResults()
-    var tally = AdviceTally()
-    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(40, few: 4)) {
-      let flaw = try follow(
-        SickHosts(seed: seed), results, job: "'\(SickHosts.name)'",
-        isSearch: SimulatedRuns.isSearching)
-      tally.add(flaw, of: seed)
+    try follow(SickHosts.name, from: start, runs: SimulatedRuns.runs(40, few: 4)) { seed in
+      SickHosts(seed: seed)
     }
-    if SimulatedRuns.wanted != nil { print("\(SickHosts.name) from seed \(start): \(tally)") }
   }
 
   /// The tests have only the chosen runs of ``PairedFaultsTests``.
   @Test(arguments: SimulatedRuns.starts)
   func theOperatorArrivesBesideAnInvalidFileOrAFilter(from start: UInt64) throws {
     guard SimulatedRuns.wanted != nil else { return }
-    guard SimulatedRuns.includes(PairedFaults.name, isSearch: true) else { return }
-    let results = KnownResults()
-    var tally = AdviceTally()
-    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(40)) {
-      let flaw = try follow(
-        PairedFaults(seed: seed), results, job: "'\(PairedFaults.name)'",
-        isSearch: SimulatedRuns.isSearching)
-      tally.add(flaw, of: seed)
+    try follow(PairedFaults.name, from: start, runs: SimulatedRuns.runs(40)) { seed in
+      PairedFaults(seed: seed)
     }
-    if SimulatedRuns.wanted != nil { print("\(PairedFaults.name) from seed \(start): \(tally)") }
   }
 
   /// A run takes seconds, so the tests have only the chosen ones of ``OutageAdviceTests``.
   @Test(arguments: SimulatedRuns.starts)
   func theOperatorArrivesDuringAnOutage(from start: UInt64) throws {
     guard SimulatedRuns.wanted != nil else { return }
-    guard SimulatedRuns.includes(CommandInOutage.name, isSearch: true) else { return }
-    let results = KnownResults()
-    var tally = AdviceTally()
-    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(40)) {
-      let flaw = try follow(
-        CommandInOutage(seed: seed), results, job: "'\(CommandInOutage.name)'",
-        isSearch: SimulatedRuns.isSearching)
-      tally.add(flaw, of: seed)
-    }
-    if SimulatedRuns.wanted != nil {
-      print("\(CommandInOutage.name) from seed \(start): \(tally)")
+    try follow(CommandInOutage.name, from: start, runs: SimulatedRuns.runs(40)) { seed in
+      CommandInOutage(seed: seed)
     }
   }
 
@@ -198,6 +178,21 @@ import Testing
     ] as [UInt64])
   func lossesThatOnceHadNoWarning(seed: UInt64) throws {
     try follow(Self.trouble(seed, .wide), KnownResults())
+  }
+
+  /// Follows the advice in each run of one kind, if that kind is wanted.
+  private func follow(
+    _ name: String, from start: UInt64, runs: UInt64, trouble: (UInt64) -> any Trouble
+  ) throws {
+    guard SimulatedRuns.includes(name, isSearch: true) else { return }
+    let results = KnownResults()
+    var tally = AdviceTally()
+    for seed in SimulatedRuns.seeds(from: start, of: runs) {
+      let flaw = try follow(
+        trouble(seed), results, job: "'\(name)'", isSearch: SimulatedRuns.isSearching)
+      tally.add(flaw, of: seed)
+    }
+    if SimulatedRuns.wanted != nil { print("\(name) from seed \(start): \(tally)") }
   }
 
   /// Follows the advice, and returns its flaw; nil if it arrives.

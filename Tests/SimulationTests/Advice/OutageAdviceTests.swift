@@ -119,7 +119,6 @@ import Testing
       74_120_117,  // a new node that has joined, and then lost ssh
       41015,  // a job, seen from the node that has lost ssh
       74_120_053,  // the record of a job that has ended, on a node without ssh
-      4_486_158_343,  // a cable that fails while the reload is on its way
     ] as [UInt64])
   func `advice that once failed`(seed: UInt64) throws {
     _ = try follow(CommandInOutage(seed: seed))

@@ -83,12 +83,6 @@ extension World.State {
     }
   }
 
-  /// True if the network between two nodes had failed already when one first loaded a file.
-  private func wasCutOff(_ loader: Int, from other: Int, beforeLoading file: [UInt8]?) -> Bool {
-    let reload = losses.reloads.first { $0.loaded[loader]?.file == file }
-    return reload?.cutOffAtLoad[loader]?.contains(other) ?? false
-  }
-
   private func limitOfHolding(_ bytes: [UInt8], on node: Int) -> Excuse? {
     let corosync = nodes[node].corosync
     guard hasQuorum(node) else {
@@ -103,7 +97,6 @@ extension World.State {
     let takingPart = losses.writes.first { $0.bytes == current }?.members ?? []
     let hasMissedLoad = takingPart.subtracting(corosync.members).contains { other in
       !nodes[other].contentsRun.contains { $0.bytes == current }
-        || wasCutOff(other, from: node, beforeLoading: current)
     }
     if hasMissedLoad { return .failureBeforeLoad }
     // A node that the change has removed was stopped for that.

@@ -46,9 +46,6 @@ struct LossJudge {
   fileprivate(set) var lastHindrance: [Int: Time] = [:]
   fileprivate(set) var lastLackOfQuorum: [Int: Time] = [:]
 
-  /// For each node, the number of the last start of corosync that has had quorum.
-  fileprivate(set) var lastQuorateStart: [Int: Int] = [:]
-
   /// The last time at which two nodes were not members together.
   fileprivate(set) var lastSeparation: [Pair: Time] = [:]
   fileprivate(set) var causes: [Pair: Cause] = [:]
@@ -123,10 +120,7 @@ extension World.State {
   }
 
   private mutating func observeHindrances() {
-    for node in nodes.indices where isHindered(node) {
-      // The judge may get no other look before a busy daemon answers again.
-      losses.lastHindrance[node] = max(now, nodes[node].corosync.busyUntil)
-    }
+    for node in nodes.indices where isHindered(node) { losses.lastHindrance[node] = now }
     let isStalled =
       living.contains { programs[$0].isStopped && !programs[$0].isDead }
       || nodes.contains { $0.diskFault != nil || $0.diskDelay > 0 || $0.corosync.busyUntil > now }
@@ -166,7 +160,6 @@ extension World.State {
     guard !hasQuorum(node) else {
       losses.quorate[node] = LossJudge.Standing(
         start: corosync.start, members: corosync.members, hasDeviceVote: hasVotingDevice(node))
-      losses.lastQuorateStart[node] = corosync.start
       return
     }
     losses.quorate[node] = nil

@@ -47,10 +47,6 @@ struct SentReload {
 
   /// What each member has loaded; one that has refused it, or is late, has no entry.
   var loaded: [Int: Input] = [:]
-
-  /// For each of these members, the nodes from which a fault had cut it off while the reload was on
-  /// its way.
-  var cutOffAtLoad: [Int: Set<Int>] = [:]
 }
 
 extension World.State {
@@ -83,15 +79,6 @@ extension World.State {
     reload.costsQuorum = judgeQuorum(after: reload, from: sender)
     losses.reloads.append(reload)
     return losses.reloads.count - 1
-  }
-
-  /// Records that a daemon has loaded its file, before the judge looks at the effects of that.
-  mutating func recordLoad(on node: Int, in reload: Int) {
-    losses.reloads[reload].loaded[node] = input(of: node)
-    let cutOff = nodes.indices.filter { other in
-      if case .excused(.noLink) = losses.causes[[node, other]] { true } else { false }
-    }
-    losses.reloads[reload].cutOffAtLoad[node] = Set(cutOff)
   }
 
   func input(of node: Int) -> SentReload.Input {

@@ -25,10 +25,8 @@ extension World.State {
     }
     let loaded = pair.compactMap { reload.loaded[$0] }
     if loaded.count < pair.count { return .refusedOrLate }
-    if Set(loaded).count > 1 { return reload.isForeign ? .foreignReload : .reloadInFlight }
-    // With a new encryption, the silence begins at the first load. A daemon may die before the second.
-    let hasFailed = pair.contains { !nodes[$0].corosync.isRunning && !wasStoppedOnPurpose($0) }
-    return excuseForContent(of: number, pair) ?? (hasFailed ? .failedMachine : nil)
+    guard Set(loaded).count > 1 else { return excuseForContent(of: number, pair) }
+    return reload.isForeign ? .foreignReload : .reloadInFlight
   }
 
   /// Returns the excuse for the files of a reload, which disconnect two nodes; nil if there is none.

@@ -17,7 +17,7 @@ extension World.State {
     if service == .device {
       after.nodes[node].device.isRunning = false
     } else {
-      if nodes[node].corosync.members.count > 1, !isFailedStart(on: node, in: step) {
+      if nodes[node].corosync.members.count > 1 {
         let excuse: Excuse? = added.contains(node) ? .addedNode : nil
         record(leaving.contains(node) ? .announced : excuse, "node \(node + 1) is stopped")
       }
@@ -37,15 +37,6 @@ extension World.State {
   /// True if a program of ours has ended the last daemon of a node.
   func wasStoppedOnPurpose(_ node: Int) -> Bool {
     losses.announcements.stoppedStarts[node] == nodes[node].corosync.start
-  }
-
-  /// True if the current step has started a daemon, which has not had quorum at any look since.
-  ///
-  /// A repair has to stop such a daemon again, even if it has found another outsider.
-  private func isFailedStart(on node: Int, in step: Announcements.Step?) -> Bool {
-    let corosync = nodes[node].corosync
-    guard let step, corosync.startTime > step.start else { return false }
-    return losses.lastQuorateStart[node] != corosync.start
   }
 
   private func excuseForStop(in step: Announcements.Step?, takingQuorumFrom node: Int) -> Excuse? {

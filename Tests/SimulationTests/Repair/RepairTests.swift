@@ -88,11 +88,6 @@ import Testing
         == [])
   }
 
-  @Test func startedNodesThatReachOnlyEachOtherAreStoppedAgain() {
-    let state = BrokenCluster(seed: 4_138_788_674, .unfriendly)
-    #expect(RepairSimulation.run(state, results: KnownResults()).failures.map(\.kind) == [])
-  }
-
   @Test func oneNodesEditOfItsVotesNeedsNoChoice() {
     let result = RepairSimulation.run(BrokenCluster(seed: 3800), results: KnownResults())
     #expect(result.isWhole && result.questions.isEmpty)

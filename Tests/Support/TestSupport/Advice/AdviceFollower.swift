@@ -299,10 +299,9 @@ public struct AdviceFollower {
     let origin = reply.endsJob ? first ?? reply : reply
     let warnings = Warnings(in: [advice.output, origin.output, reply.output], for: reply.command)
     let unannounced = reply.losses.filter { loss in
-      // The end of a job for this very node is what the user has asked for, as is its repetition.
-      if case .member(let node) = loss, first?.command.addsOrRemoves(node) == true {
-        let finishesOwnCommand = reply.endsJob || reply.command.addsOrRemoves(node)
-        if finishesOwnCommand { return false }
+      // The end of a job for this very node is what the user has asked for.
+      if case .member(let node) = loss, reply.endsJob, origin.command.addsOrRemoves(node) {
+        return false
       }
       return !warnings.announce(loss)
     }
