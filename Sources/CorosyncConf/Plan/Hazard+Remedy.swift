@@ -41,9 +41,9 @@ extension Hazard.ID {
   ]
 
   /// The hazards that refuse only a new change, and neither a repair nor work that has begun.
-  package static let ofNewChangesOnly: Set<Hazard.ID> = [
-    .deviceTimeoutLowered, .hashWithoutCipher, .nodeLosesGuests,
-  ]
+  package static let ofNewChangesOnly = preventive.union([
+    .deviceTimeoutLowered, .hashWithoutCipher,
+  ])
 
   var remedy: Hazard.Remedy? {
     switch self {

@@ -86,11 +86,9 @@ public struct EditRequest: Sendable {
   }
 
   /// The checks that don't apply to the content of this request, or to the steps that lead to it.
-  ///
-  /// A copied or restored name of a key or a node is not new, so it is no reason to refuse the content.
   var waivedChecks: Set<CheckName> {
     switch content {
-    case .copy, .restore: [CheckName(RuleID.keyNotRead), CheckName(RuleID.nodeLosesGuests)]
+    case .copy, .restore: CheckName.preventive
     case .operations, .candidate: []
     }
   }

@@ -72,8 +72,8 @@ extension CheckName {
   /// The hazards that don't apply if all nodes change at the same time.
   static let harmlessTogether = Set(Hazard.ID.harmlessTogether.map { CheckName($0) })
 
-  /// The hazards that don't apply to work that has begun.
-  static let ofNewChangesOnly = Set(Hazard.ID.ofNewChangesOnly.map { CheckName($0) })
+  /// The checks that don't apply to work that has begun.
+  static let ofNewChangesOnly = preventive.union(Hazard.ID.ofNewChangesOnly.map { CheckName($0) })
 }
 
 extension Set<CheckName> {

@@ -1,0 +1,9 @@
+import CorosyncConf
+
+extension CheckName {
+  /// The checks that refuse only a change that a user asks for.
+  ///
+  /// They prevent a mistake, or harm at a later failure. So they never stand in the way of a
+  /// restore, a copy, a repair, the removal of lost nodes, or work that has begun.
+  static let preventive = Set(Hazard.ID.preventive.map { CheckName($0) })
+}
