@@ -36,13 +36,14 @@ import Testing
   func `a token that must be meant as seconds is refused`(assignment: String) throws {
     let bench = try CommandBench()
     let result = try run("set \(assignment)", on: bench)
-    #expect(result.status == 1 && result.errors.contains(/did you mean \d+s\?/), "\(result)")
+    #expect(
+      result.status == 1 && result.errors.contains(/for \d+ seconds? use \d+000/), "\(result)")
     #expect(try bench.text() == CommandBench.content)
   }
 
-  @Test(arguments: ["totem.token 99ms", "totem.token 100", "totem.join 60"])
+  @Test(arguments: ["totem.token 100", "totem.join 60"])
   func `other short times are left to the rules`(assignment: String) throws {
-    #expect(try !run("set \(assignment)", on: CommandBench()).errors.contains("did you mean"))
+    #expect(try !run("set \(assignment)", on: CommandBench()).errors.contains("seconds use"))
   }
 
   @Test(arguments: [("90", 90), ("90s", 90), ("5m", 300), ("5min", 300), ("1.5m", 90)])

@@ -11,6 +11,11 @@ import Testing
     (["tokne", "5000"], ["totem.token", "5000"]),
     (["totem.two_node", "1"], ["quorum.two_node", "1"]),
     (["totm.token", "5000"], ["totem.token", "5000"]),
+    (["toten.token", "5000"], ["totem.token", "5000"]),
+    (["runtime.config.totem.token", "5000"], ["totem.token", "5000"]),
+    (["totem_token", "5000"], ["totem.token", "5000"]),
+    (["Totem.Token", "5000"], ["totem.token", "5000"]),
+    (["corosync.token", "5000"], ["totem.token", "5000"]),
     (["debug", "on"], ["logging.debug", "on"]),
     (["nodelist.node[name=uno].nodid", "7"], ["nodelist.node[name=uno].nodeid", "7"]),
     (["totem.token_timeout", "5000"], ["totem.token", "5000"]),
@@ -38,15 +43,29 @@ import Testing
     #expect(forced.status == 0, "\(forced)")
   }
 
-  @Test(arguments: [
-    ["totem.threads_new", "1"], ["nodelist.node[name=uno].site", "a"], ["monitor.token", "5"],
-  ])
-  func aKeyThatIsOnlyUnknownIsWritten(typed: [String]) throws {
+  @Test(arguments: [["totem.threads_new", "1"], ["monitor.interval", "5"]])
+  func aKeyThatIsOnlyUnknownIsWrittenOnlyByForce(typed: [String]) throws {
     let bench = try CommandBench()
-    let result = try bench.runBare(
-      arguments: ["set"] + typed + ["--yes", "--file", bench.live, "--state-dir", bench.state])
+    let set = ["set"] + typed + ["--yes", "--file", bench.live, "--state-dir", bench.state]
+    let refused = try bench.runBare(arguments: set)
+    #expect(refused.status == 1 && refused.errors.contains("[key-not-read]"), "\(refused)")
+    let result = try bench.runBare(arguments: set + ["--force", "key-not-read"])
     #expect(result.status == 0, "\(result)")
     #expect(result.lines.last?.contains("; corosync ignores ") == true, "\(result)")
+  }
+
+  @Test func otherProgramsKeepKeysInANodeAndInANewSectionOfAFile() throws {
+    let bench = try CommandBench()
+    let file = try bench.folder.write(
+      "new.conf", CommandBench.content + "monitor {\n  token: 5\n}\n")
+    let results = [
+      try bench.run("apply", file, "--yes"),
+      try bench.run("set", "nodelist.node[name=uno].site", "a", "--yes"),
+    ]
+    for result in results {
+      #expect(result.status == 0, "\(result)")
+      #expect(result.lines.last?.contains("; corosync ignores ") == true, "\(result)")
+    }
   }
 
   @Test func aSectionOfAnotherProgramTakesNewKeysWhateverItsName() throws {

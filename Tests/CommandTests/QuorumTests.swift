@@ -380,7 +380,7 @@ import Testing
   }
 
   @Test func votesAreGivenToNodes() throws {
-    let bench = try CommandBench(Self.content(3))
+    let bench = try CommandBench(Self.content(4))
     let result = try bench.run("quorum", "set", "--votes", "dos=2", "--votes", "3=1", "--yes")
     #expect(result.status == 0, "\(result)")
     #expect(try bench.text().contains("ring0_addr: 10.0.0.2\n    quorum_votes: 2\n"))
@@ -415,8 +415,8 @@ import Testing
         "two_node is incompatible with a quorum device; remove two_node"
       ),
       (
-        QuorumTests.content(2, "two_node: 1"), "auto_tie_breaker=1", nil,
-        "two_node is disabled by auto_tie_breaker"
+        QuorumTests.content(2, "two_node: 1"), "auto_tie_breaker=1", "no-node-can-fail",
+        "the failure or reboot of a single node would cost quorum"
       ),
       (
         QuorumTests.content(3), "auto_tie_breaker=1", nil,

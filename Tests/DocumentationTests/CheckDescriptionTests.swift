@@ -8,8 +8,6 @@ import Testing
 ///
 /// Most objections appear only on a cluster in trouble, so their names are read from the sources.
 struct CheckDescriptionTests {
-  private static let folder = "Sources/CorosyncSafeEdit/Host/CheckDescriptions"
-
   /// Texts that look like the name of a check, in files that make objections.
   private static let otherNames: Set = [
     "corosync-cpgtool",
@@ -43,7 +41,8 @@ struct CheckDescriptionTests {
 
   /// The names of all checks that are not only rules of `lint`.
   private func checks() throws -> Set<String> {
-    let hazards = HazardRuleSet.standard.rules.flatMap { $0.ids.map(\.rawValue) }
+    let hazards = HazardRuleSet.standard.rules.flatMap { $0.ids }
+      .filter { RuleSet.rule($0) == nil }.map(\.rawValue)
     let others = try namesInSources().union(EditOptions.forcibleNames)
     return others.filter { !LintRules.isKnown(RuleID(rawValue: $0)) }.union(hazards)
   }
@@ -55,14 +54,14 @@ struct CheckDescriptionTests {
       Issue.record(
         """
         "\(name)" has no description. Add a CheckDescription to its group in \
-        \(Self.folder), in CheckDescription+Reload.swift for a hazard, else in \
+        CheckDescription+Reload.swift for a hazard, else in \
         CheckDescription+Cluster.swift. Then update the manual with \
         "COROSYNC_EDIT_REWRITE=1 make quick FILTER=GeneratedTextTests". If the text is no name of a \
         check, add it to otherNames in this test.
         """)
     }
     for name in Set(described).subtracting(checks).sorted() {
-      Issue.record("no check is named \"\(name)\"; remove its description from \(Self.folder)")
+      Issue.record("no check is named \"\(name)\"; remove its CheckDescription")
     }
     #expect(described == described.once)
   }

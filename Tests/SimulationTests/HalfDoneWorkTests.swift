@@ -28,7 +28,7 @@ import Testing
 
   @Test func `a change of votes that is rolled back has written something`() {
     Cluster.run(machines: 5) { cluster in
-      let votes = "set nodelist.node[name=node1].quorum_votes 9"
+      let votes = "set nodelist.node[name=node1].quorum_votes 9 --force no-node-can-fail"
       let reply = cluster.type(votes, atStep: 2) { $0.setSSH(4, works: false) }
       #expect(reply.status != 0 && reply.output.contains("step 2 of"), "\(reply)")
       #expect(!reply.output.contains("nothing was written"), "\(reply)")

@@ -3,7 +3,7 @@ public struct Diagnostic: Sendable, Hashable {
   /// The rule that found it.
   public let rule: RuleID
   /// The severity of the finding.
-  public let severity: Severity
+  public private(set) var severity: Severity
 
   /// The bytes that the finding is about; empty if something is missing at that place.
   public internal(set) var range: Range<Int>
@@ -37,6 +37,13 @@ public struct Diagnostic: Sendable, Hashable {
 }
 
 extension Diagnostic {
+  /// A copy of this finding with the severity of an error.
+  package var asError: Diagnostic {
+    var finding = self
+    finding.severity = .error
+    return finding
+  }
+
   /// A copy of this finding without repairs.
   package var withoutFixIts: Diagnostic {
     var finding = self

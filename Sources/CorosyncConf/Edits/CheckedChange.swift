@@ -1,7 +1,7 @@
 /// A change of a file that no cluster runs, with the follow-up edits and checks of the commands.
 ///
-/// Unlike ``Document/change(_:)-(EditOperation...)``, it also refuses settings with which a cluster
-/// that starts with the file is in danger, and the caller can accept what it refuses.
+/// Unlike ``Document/change(_:)-(EditOperation...)``, it lets the caller accept what it
+/// refuses.
 package struct CheckedChange {
   private let operations: [any EditOperation]
 
@@ -19,8 +19,8 @@ package struct CheckedChange {
 
   /// Returns true for the name of a hazard, or of a rule about a file that corosync can parse.
   package static func canForce(_ id: RuleID) -> Bool {
-    if let stage = RuleSet.standard.stage(of: id) { return stage != .parse }
-    return HazardRuleSet.standard.rules.contains { $0.ids.contains(id) }
+    if HazardRuleSet.standard.rules.contains(where: { $0.ids.contains(id) }) { return true }
+    return RuleSet.standard.stage(of: id).map { $0 != .parse } ?? false
   }
 
   /// The way in which the operations write the file.
@@ -49,7 +49,7 @@ package struct CheckedChange {
 
     let subject = RuleSubject(
       new, base: keepsVersion ? nil : old, options: RuleOptions(profile: document.profile))
-    let mistakes = NewMistakes(in: subject, since: old, hazardRules: .ofStart, forced: forced)
+    let mistakes = NewMistakes(in: subject, since: old, by: operations, forced: forced)
     return mistakes.map { .mistaken($0) } ?? .changed(new.document)
   }
 

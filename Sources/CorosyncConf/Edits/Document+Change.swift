@@ -9,8 +9,9 @@ extension Document {
   /// The nodes use `config_version` to tell which of two files is newer. If one of the changes sets
   /// a higher `config_version`, that value stays.
   ///
-  /// The result must not have a new error, such as `token: abc` or a nodeid that two nodes have, nor
-  /// a new key that was meant as another one. For Proxmox VE, a new node name must have no dot.
+  /// The result must not have a new error, such as `token: abc` or a nodeid that two nodes have. Nor
+  /// may it have what the commands refuse in any file: a new key or value that corosync ignores,
+  /// or a harmful setting. So give keys that only work together in one call.
   /// Mistakes that the file already has don't count. To make a change without these checks, use
   /// ``EditOperation/apply(to:)``.
   ///
@@ -52,9 +53,8 @@ extension Document {
     for case let set as SetKey in operations { try set.requireEffect(in: changed) }
     guard document.bytes != bytes else { return .unchanged }
     let old = Configuration(self)
-    let wrongNames = HazardRuleSet([KeyNotReadHazard.self, NodeLosesGuestsHazard.self])
     let subject = RuleSubject(changed, options: RuleOptions(profile: profile))
-    if let mistakes = NewMistakes(in: subject, since: old, hazardRules: wrongNames) {
+    if let mistakes = NewMistakes(in: subject, since: old, by: operations) {
       return .mistaken(mistakes)
     }
     if keepingVersion { return .changed(document) }

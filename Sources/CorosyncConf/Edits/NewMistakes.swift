@@ -23,21 +23,26 @@ package struct NewMistakes {
   private static let rulesWithErrors = RuleSet(
     RuleSet.standard.rules.filter { $0.severity == .error })
 
+  private static let hazardRules = HazardRuleSet.standard.ofStart
+
   /// Nil if `changed` has no error or hazard that `old` does not have, apart from `forced` ones.
   init?(
-    in changed: RuleSubject, since old: Configuration, hazardRules: HazardRuleSet,
+    in changed: RuleSubject, since old: Configuration, by operations: [any EditOperation],
     forced: Set<RuleID> = []
   ) {
     document = changed.document
-    let change = HazardSubject(from: old, to: changed.configuration, options: changed.options)
-    hazards = hazardRules.hazards(of: change).filter { !forced.contains($0.id) }
+    var change = HazardSubject(from: old, to: changed.configuration, options: changed.options)
+    change.setsKeysByPath = operations.setsKeysByPath
+    hazards = Self.hazardRules.hazards(of: change).filter { !forced.contains($0.id) }
     // Most files have no error at all, and then need neither warnings nor the old findings.
     let hasErrors = Self.rulesWithErrors.check(changed).contains { $0.severity == .error }
     guard hasErrors || !hazards.isEmpty else { return nil }
 
     let rules = RuleSet.standard
     findings = rules.check(changed).separated(known: rules.check(old, options: changed.options)).new
-    errors = findings.filter { $0.severity == .error && !forced.contains($0.rule) }
+    // A name can also be that of a warning, which alone is accepted if corosync can't parse the file.
+    let accepted = forced.filter { rules.stage(of: $0) != .parse }
+    errors = findings.filter { $0.severity == .error && !accepted.contains($0.rule) }
     if errors.isEmpty, hazards.isEmpty { return nil }
   }
 }

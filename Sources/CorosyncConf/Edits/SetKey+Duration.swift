@@ -46,12 +46,6 @@ extension CatalogueKey {
 }
 
 extension SetKey {
-  /// The number that the token timeout is set to, if it is so low that it must be meant as seconds.
-  package var tokenMeantAsSeconds: UInt32? {
-    guard path.names == "totem.token", let number = UInt32(value) else { return nil }
-    return (1...99).contains(number) ? number : nil
-  }
-
   /// Returns this change with a duration such as `10s` converted to the unit of its timer.
   ///
   /// corosync reads only plain numbers. Other keys and values stay as they are.

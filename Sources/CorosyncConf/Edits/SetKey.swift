@@ -140,6 +140,11 @@ public struct SetKey: EditOperation, CustomStringConvertible {
   }
 }
 
+extension [any EditOperation] {
+  /// True if one of the operations is a ``SetKey``, which creates any section that its path names.
+  package var setsKeysByPath: Bool { contains { $0 is SetKey } }
+}
+
 extension Document {
   /// Returns the edit that replaces the value of a line; empty if the value is the same.
   func replacingValue(of line: Line, with value: String) throws(EditError) -> [SourceEdit] {

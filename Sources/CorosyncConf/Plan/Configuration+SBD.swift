@@ -1,11 +1,20 @@
 extension Configuration {
   /// The command that restarts corosync and sbd on all nodes, without a reset by diskless SBD.
-  ///
-  /// sbd resets the nodes that lose quorum, or their `two_node` peer, during a rolling restart.
   var commandToRestartUnderSBD: ShellCommand {
+    isRollingRestartSafeUnderSBD ? "corosync-edit restart" : "corosync-edit restart --all"
+  }
+
+  /// Returns a command that changes the tie breaker, with the restart that brings it into effect.
+  func restartingUnderSBD(_ change: ShellCommand) -> ShellCommand {
+    if isRollingRestartSafeUnderSBD { return change.appending(["--restart"]) }
+    let withoutRestart = change.appending(["--force", Hazard.ID.tieBreakerPending.rawValue])
+    return ShellCommand(inOrder: [withoutRestart, commandToRestartUnderSBD])
+  }
+
+  /// sbd resets the nodes that lose quorum, or their `two_node` peer, during a rolling restart.
+  private var isRollingRestartSafeUnderSBD: Bool {
     let losers = RollingRestartQuorum(from: self, to: self, reloadsFirst: false, seen: nil)
       .losers(in: nodes.map(QuorumSettings.id))
-    let isRollingSafe = losers.isEmpty && quorum.twoNode?.value != true
-    return isRollingSafe ? "corosync-edit restart" : "corosync-edit restart --all"
+    return losers.isEmpty && quorum.twoNode?.value != true
   }
 }

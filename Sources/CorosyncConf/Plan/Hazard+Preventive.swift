@@ -2,5 +2,7 @@ extension Hazard.ID {
   /// The hazards that refuse only a change that a user asks for.
   ///
   /// They prevent a mistake, or harm at a later failure; the reload itself is harmless.
-  package static let preventive: Set<Hazard.ID> = [.keyNotRead, .nodeLosesGuests]
+  package static let preventive = Set(AddedMistakeHazard.ids).union([
+    .consensusTooShort, .keyNotRead, .noNodeCanFail, .nodeLosesGuests, .tieBreakerPending,
+  ])
 }

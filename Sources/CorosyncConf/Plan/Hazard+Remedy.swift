@@ -21,6 +21,9 @@ extension Hazard {
     /// A restart of corosync-qdevice with the new timeout, before the reload.
     case deviceRestart
 
+    /// A restart of corosync on all nodes, after the reload.
+    case restart
+
     /// The usual change while no watchdog is armed.
     case noWatchdog
   }
@@ -40,12 +43,15 @@ extension Hazard.ID {
     .cipherSwitchedAlone, .hashWithoutCipher,
   ]
 
+  /// The hazards that the restarts around a reload avoid.
+  package static let avoidedByRestart: Set<Hazard.ID> = [.deviceTimeoutLowered, .tieBreakerPending]
+
   /// The hazards that refuse only a new change, and neither a repair nor work that has begun.
   package static let ofNewChangesOnly = preventive.union([
     .deviceTimeoutLowered, .hashWithoutCipher,
   ])
 
-  var remedy: Hazard.Remedy? {
+  package var remedy: Hazard.Remedy? {
     switch self {
     case .votesJump, .workingLinkRemoved: .automatic
     case .allLinksReplaced, .lastLinkRemoved, .lastLinkOfNodeRemoved: .steps
@@ -54,6 +60,7 @@ extension Hazard.ID {
       .transportChanged:
       .fullStop
     case .deviceTimeoutLowered: .deviceRestart
+    case .tieBreakerPending: .restart
     case .rollbackNeedsQuorum, .rollbackTooSlow, .splitResetsNodes: .noWatchdog
     default: Self.harmlessTogether.contains(self) ? .simultaneousReload : nil
     }
@@ -61,10 +68,10 @@ extension Hazard.ID {
 
   var concernsStart: Bool {
     switch self {
-    case .addressNotHere, .deviceCertificateOutdated, .keyNotRead, .neverQuorate,
-      .nodeLosesGuests, .splitBrain:
+    case .addressNotHere, .consensusTooShort, .deviceCertificateOutdated, .keyNotRead,
+      .neverQuorate, .noNodeCanFail, .nodeLosesGuests, .splitBrain:
       true
-    default: false
+    default: isAddedMistake
     }
   }
 }

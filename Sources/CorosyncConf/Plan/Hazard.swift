@@ -28,6 +28,9 @@ public struct Hazard: Sendable, Hashable {
   /// was removed.
   public let range: Range<Int>?
 
+  /// What happens if the hazard is overridden, in whole sentences; empty if the message says it.
+  package internal(set) var risk = ""
+
   /// Creates a hazard; `advice` says what to do instead.
   public init(
     _ id: ID, _ kind: Kind, _ message: String, advice: String, at range: Range<Int>? = nil
@@ -102,12 +105,14 @@ public struct HazardRuleSet: Sendable {
     PathNotPersistentHazard.self, ValueBreaksClusterHazard.self, CipherSwitchedAloneHazard.self,
     RollbackTooSlowHazard.self, RollbackNeedsQuorumHazard.self, SplitResetsNodesHazard.self,
     TimersSlowRollbackHazard.self, DeviceWeakensSBDHazard.self, HashWithoutCipherHazard.self,
-    DeviceTimeoutLoweredHazard.self, NodeLosesGuestsHazard.self,
+    DeviceTimeoutLoweredHazard.self, NodeLosesGuestsHazard.self, NoNodeCanFailHazard.self,
+    TieBreakerPendingHazard.self, ConsensusTooShortHazard.self, AddedMistakeHazard.self,
   ])
 
-  /// The rules whose hazards also concern daemons that start with the file.
-  static let ofStart = HazardRuleSet(
-    standard.rules.filter { $0.ids.contains(where: \.concernsStart) })
+  /// Those of the rules whose hazards also concern daemons that start with the file.
+  package var ofStart: HazardRuleSet {
+    HazardRuleSet(rules.filter { $0.ids.contains(where: \.concernsStart) })
+  }
 
   /// Returns these rules without those that have any of the ids.
   public func without(_ ids: Set<Hazard.ID>) -> HazardRuleSet {
@@ -122,7 +127,9 @@ public struct HazardRuleSet: Sendable {
   }
 
   /// Returns the hazards of a change, in the order of the rules.
+  ///
+  /// A warning of `lint` is left out if another hazard is about the same value.
   public func hazards(of subject: HazardSubject) -> [Hazard] {
-    rules.flatMap { $0.hazards(of: subject) }
+    rules.flatMap { $0.hazards(of: subject) }.withoutRepeatedMistakes
   }
 }

@@ -17,6 +17,9 @@ public struct HazardSubject: Sendable {
   /// True if the change reaches the nodes only through the shared file of Proxmox VE.
   package var changesOnlySharedFile = false
 
+  /// True if keys are set by their path, so that a new section may be no more than a typing error.
+  package var setsKeysByPath = false
+
   /// The offline nodes for whose host names the members use different addresses.
   ///
   /// No address suits all members, so a change in steps removes these nodes and adds them again.

@@ -3,7 +3,7 @@ package struct MisnamedKey: Sendable {
   /// The path of the key, with the names of its sections and without selectors.
   package let names: String
 
-  /// The keys that were probably meant, the best one first; at least one.
+  /// The keys that were probably meant, the best one first; may be empty.
   ///
   /// Each is the path of a key, or its name alone if the section is right.
   package let meant: [String]
@@ -19,12 +19,15 @@ package struct MisnamedKey: Sendable {
 
   /// Returns the unread keys that `new` has and `old` does not.
   ///
-  /// Takes time in proportion to the files.
-  package static func added(to new: Configuration, since old: Configuration) -> [MisnamedKey] {
+  /// In a whole file, a new section can be that of another program. It can't if the keys
+  /// `areSetByPath`. Takes time in proportion to the files.
+  package static func added(to new: Configuration, since old: Configuration, areSetByPath: Bool)
+    -> [MisnamedKey]
+  {
     let found = new.keysWithoutEntry
     if found.isEmpty { return [] }
     let known = Set(old.keysWithoutEntry.map(\.fullPath))
-    let finder = CorrectionFinder(from: old, to: new)
+    let finder = CorrectionFinder(from: old, to: new, areSetByPath: areSetByPath)
     let secrets = new.secrets
     return found.compactMap { key in
       guard !known.contains(key.fullPath), let correction = finder.correction(of: key) else {
@@ -50,6 +53,14 @@ private struct Correction {
     self.advice = advice()
   }
 
+  /// The correction of a key that resembles no other.
+  static let removal = Correction()
+
+  private init() {
+    meant = []
+    advice = "check the name with \"corosync-edit explain\", or leave the key out"
+  }
+
   /// Other names in the same section.
   init?(names: [String]) {
     self.init(names, advice: "use \(list(names.map { "\"\($0)\"" }, "or"))")
@@ -73,10 +84,14 @@ private struct CorrectionFinder {
   private var keysOfNodes: [Int: Set<String>] = [:]
   private let secrets: Secrets
 
-  init(from old: Configuration, to new: Configuration) {
+  /// A section that the file has already may belong to another program, whatever its name is.
+  private let oldSections: Set<String>
+  private let areSetByPath: Bool
+
+  init(from old: Configuration, to new: Configuration, areSetByPath: Bool) {
     secrets = new.secrets
-    // A section that the file has already may belong to another program, whatever its name is.
-    let oldSections = Set(old.projection.sections.map(\.path))
+    oldSections = Set(old.projection.sections.map(\.path))
+    self.areSetByPath = areSetByPath
     for name in new.nodes.compactMap(\.name?.withoutSecret) {
       let paths = ["", "node.", "nodelist.", "nodelist.node."].map { $0 + name }
       for path in paths where !oldSections.contains(path) { nodeNames[path] = name }
@@ -87,7 +102,13 @@ private struct CorrectionFinder {
     }
   }
 
+  /// Returns nil for a key that another program may read, or that has a finding of its own.
   func correction(of key: KeyInSection) -> Correction? {
+    if let evident = evidentCorrection(of: key) { return evident }
+    return isAccepted(key) ? nil : correction(byNameOf: key) ?? .removal
+  }
+
+  private func evidentCorrection(of key: KeyInSection) -> Correction? {
     guard key.home.isKnown else {
       return correction(inNodeByName: key) ?? correction(ofSectionAround: key)
     }
@@ -97,6 +118,25 @@ private struct CorrectionFinder {
       return Correction(keys: homes.map { ($0, key.name) })
     }
     return key.path.isEmpty ? correction(atTopLevel: key) : Correction(names: names(meantBy: key))
+  }
+
+  private func isAccepted(_ key: KeyInSection) -> Bool {
+    if key.isReserved { return false }
+    if key.isReadByTools || key.isDottedPath { return true }
+    if let section = key.home.known { return key.home.isFree || section.isLegacy }
+    return oldSections.contains(key.path) || !areSetByPath
+  }
+
+  /// Finds the key by its name alone, as in `runtime.config.totem.token` or `totem_token`.
+  private func correction(byNameOf key: KeyInSection) -> Correction? {
+    let name = key.name.lowercased()
+    if let homes = MisplacedKeyRule.outermost[name] {
+      return Correction(keys: homes.map { ($0, name) })
+    }
+    let parts = name.split(separator: "_", maxSplits: 1).map(String.init)
+    guard parts.count == 2, Catalogue.key(parts[1], inSection: parts[0])?.isWildcard == false
+    else { return nil }
+    return Correction(keys: [(parts[0], parts[1])])
   }
 
   private func names(meantBy key: KeyInSection) -> [String] {
@@ -134,9 +174,11 @@ private struct CorrectionFinder {
   private func correction(ofSectionAround key: KeyInSection) -> Correction? {
     if key.isReserved { return nil }
     func last(_ path: String) -> String { String(path.split(separator: ".").last ?? "") }
+    let name = key.name.lowercased()
+    let isNew = !oldSections.contains(key.path)
     let sections = UnknownSectionRule.proposals(for: key.path).filter { section in
-      let isSimilar = Catalogue.areClose(last(section), last(key.path))
-      return isSimilar && Catalogue.key(key.name, inSection: section)?.isWildcard == false
+      let isSimilar = isNew || Catalogue.areClose(last(section), last(key.path))
+      return isSimilar && Catalogue.key(name, inSection: section)?.isWildcard == false
     }
     guard let best = sections.first else { return nil }
     let parent = best.split(separator: ".").dropLast().joined(separator: ".")
@@ -148,11 +190,14 @@ private struct CorrectionFinder {
     } else if !isOnlyMisspelt {
       advice += ", and put it \(place)"
     }
-    return Correction(sections.map { "\($0).\(key.name)" }, advice: advice)
+    return Correction(sections.map { "\($0).\(name)" }, advice: advice)
   }
 }
 
 extension KeyInSection {
+  /// True for a key of corosync that is written with the names of its sections.
+  fileprivate var isDottedPath: Bool { DottedKeyRule.meaning(of: self) != nil }
+
   /// The longest key of the section with which this name begins, as `token` in `token_timeout`.
   fileprivate var nameWithoutSuffix: String? {
     // Other sections that accept any name are meant for the keys of other programs.

@@ -143,13 +143,18 @@ public final class Plan: Sendable {
       switch hazard.remedy {
       case .fullStop: true
       case .stepsOrFullStop: !hasWorkingMigration
-      case .steps, .automatic, .simultaneousReload, .deviceRestart, .noWatchdog, nil: false
+      case .steps, .automatic, .simultaneousReload, .deviceRestart, .restart, .noWatchdog, nil:
+        false
       }
     }
   }
 
-  /// True if corosync-qdevice has to restart before the reload.
-  package var needsEarlyDeviceRestart: Bool { hazards.contains { $0.remedy == .deviceRestart } }
+  /// What has to restart to avoid the hazards, in words.
+  package var subjectOfRestart: String {
+    let remedies = needsFullStop ? [] : hazards.map(\.remedy)
+    if remedies.contains(.restart) { return "corosync" }
+    return remedies.contains(.deviceRestart) ? "corosync-qdevice" : "the whole cluster"
+  }
 
   private var hasWorkingMigration: Bool { if case .success? = migration { true } else { false } }
 

@@ -1,5 +1,6 @@
 enum AddressNotationRule: Rule {
   static let ids: [RuleID] = ["address-notation"]
+  static let refusingIDs = ids
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "An IPv4 address with a leading zero, in hexadecimal or with fewer than four parts.",

@@ -1,5 +1,6 @@
 enum DeviceHostInClusterRule: Rule {
   static let ids: [RuleID] = ["device-host-in-cluster"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "A quorum.device.net.host that is a name or an address of a node of the cluster.",
     why: "If that machine fails, the cluster loses the votes of a node and of the quorum device at "
@@ -13,11 +14,11 @@ enum DeviceHostInClusterRule: Rule {
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     guard let host = subject.quorum.netDevice?.net.host, !host.value.isEmpty else { return [] }
-    let identity = IPOrHostName(host.value).identity
-    guard identity != .invalid else { return [] }
+    let identities = identities(of: host.value, subject)
     for node in subject.nodes {
-      var places = node.linkAddresses.filter { $0.meaning.identity == identity }.map(\.range)
-      if let name = node.name, IPOrHostName(name.value).identity == identity {
+      var places = node.linkAddresses.filter { identities.contains($0.meaning.identity) }.map(
+        \.range)
+      if let name = node.name, identities.contains(IPOrHostName(name.value).identity) {
         places.append(name.range)
       }
       guard let place = places.min(by: { $0.lowerBound < $1.lowerBound }) else { continue }
@@ -28,5 +29,17 @@ enum DeviceHostInClusterRule: Rule {
         notes: [Diagnostic.Note(at: place, "the node")])
     }
     return []
+  }
+
+  /// Returns the name of the host, and its addresses if a change brings this name.
+  private static func identities(of host: String, _ subject: RuleSubject) -> Set<IPOrHostName> {
+    // A host name may end with the dot of the DNS root.
+    var forms = [IPOrHostName(host.hasSuffix(".") ? String(host.dropLast()) : host)]
+    // Other changes must not wait for a name server.
+    let isNew = subject.base.map { $0.quorum.device?.net.host?.value != host } ?? false
+    if isNew, IPAddress(host) == nil, let resolver = subject.options.resolver {
+      forms += resolver.addresses(of: host).map(IPOrHostName.address)
+    }
+    return Set(forms.map(\.identity)).subtracting([.invalid])
   }
 }

@@ -1,5 +1,6 @@
 enum DeviceIncompleteRule: Rule {
   static let ids: [RuleID] = ["device-incomplete"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "A quorum device without quorum.device.net.host or without totem.cluster_name, and "
       + "nodes that have a name but neither nodeid nor ring0_addr.",
@@ -8,7 +9,7 @@ enum DeviceIncompleteRule: Rule {
       file.device = ["model: net"]
       file.net = ["algorithm: lms"]
     },
-    fix: "Add the key that the message names.",
+    fix: "Add the missing key in the same change as the device.",
     source: "corosync-qdevice(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -1,5 +1,6 @@
 enum DeviceModelRule: Rule {
   static let ids: [RuleID] = ["device-model"]
+  static let refusingIDs = ids
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "A quorum.device section without a model, or with a model other than net.",

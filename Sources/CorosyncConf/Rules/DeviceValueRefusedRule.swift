@@ -1,12 +1,13 @@
 enum DeviceValueRefusedRule: Rule {
   static let ids: [RuleID] = ["device-value-refused"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds:
       "A value in quorum.device.net or quorum.device.heuristics that corosync-qdevice refuses.",
     why: "corosync accepts the file, but corosync-qdevice does not start, or exits when it reads "
       + "the value. The quorum device then provides no votes.",
     example: ExampleBuilder.device("tls: maybe"),
-    fix: "Use a valid value. \"explain KEY\" lists them.",
+    fix: "Use one of the values that \"corosync-edit explain\" lists for the key.",
     source: "corosync-qdevice(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -1,5 +1,6 @@
 enum DeviceVotesAndAlgorithmRule: Rule {
   static let ids: [RuleID] = ["device-votes-and-algorithm"]
+  static let refusingIDs = ids
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "Algorithm ffsplit without device.votes: 1 or with a node that does not have exactly "
@@ -10,7 +11,7 @@ enum DeviceVotesAndAlgorithmRule: Rule {
       file.nodes.append(ExampleBuilder.node(4))
       file.addDevice("ffsplit")
     },
-    fix: "Set votes: 1 for ffsplit. For other clusters, use lms and omit votes.",
+    fix: "Give the device and every node one vote for ffsplit, or use lms and omit votes.",
     source: "corosync-qdevice(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -1,5 +1,6 @@
 enum DottedKeyRule: Rule {
   static let ids: [RuleID] = ["dotted-key"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "A key written as a dotted path, as in totem.token: 5000, or by its cmap name, as in "
       + "totem.interface.0.mcastport: 5410.",
@@ -12,9 +13,7 @@ enum DottedKeyRule: Rule {
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     guard subject.marks.contains(.dotted) else { return [] }
     return subject.keys.compactMap { key in
-      guard key.name.contains("."), !key.isReserved, !key.home.isFree,
-        let (name, section) = meaning(of: key.fullPath)
-      else { return nil }
+      guard let (name, section) = meaning(of: key) else { return nil }
       return finding(
         at: key.nameRange,
         "a dotted name does not set the key of a section; put "
@@ -26,7 +25,9 @@ enum DottedKeyRule: Rule {
   /// Returns the name and section of the key that a path with dots means; nil if there is none.
   ///
   /// The path may be written as in the file or as in the daemon's map.
-  private static func meaning(of path: String) -> (name: String, section: String)? {
+  static func meaning(of key: KeyInSection) -> (name: String, section: String)? {
+    guard key.name.contains("."), !key.isReserved, !key.home.isFree else { return nil }
+    let path = key.fullPath
     guard let dot = path.lastIndex(of: ".") else { return nil }
     let name = String(path[path.index(after: dot)...])
     let section = String(path[..<dot])

@@ -1,5 +1,6 @@
 enum DuplicateKeyRule: Rule {
   static let ids: [RuleID] = ["duplicate-key"]
+  static let refusingIDs = ids
   static let repair = RuleRepair.keepsMap
   static let explanation = RuleExplanation(
     finds: "A key that appears twice in a section with different values, or in two sections of one "

@@ -1,5 +1,6 @@
 enum DuplicateNodeNameRule: Rule {
   static let ids: [RuleID] = ["duplicate-node-name"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "Two nodes whose names are the same, or differ only in case.",
     why: "corosync identifies the local node by name, so both hosts may identify as the first of "

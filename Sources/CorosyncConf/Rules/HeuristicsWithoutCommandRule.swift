@@ -1,5 +1,6 @@
 enum HeuristicsWithoutCommandRule: Rule {
   static let ids: [RuleID] = ["heuristics-without-command"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "Heuristics that are enabled with no command or with more than 32, commands that "
       + "corosync-qdevice ignores because their name contains a dot, and commands that it parses "
@@ -10,7 +11,7 @@ enum HeuristicsWithoutCommandRule: Rule {
       file.addDevice("lms")
       file.heuristics = ["mode: on"]
     },
-    fix: "Add an exec_NAME key with a command.",
+    fix: "Give each command a key exec_NAME without a dot, and the full path of its program.",
     source: "corosync-qdevice qdevice-instance.c")
 
   private static let section = "quorum.device.heuristics"

@@ -1,5 +1,6 @@
 enum InterfaceRepeatedRule: Rule {
   static let ids: [RuleID] = ["interface-repeated"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "A second interface section for a link, in most cases because linknumber is missing or "
       + "is written ringnumber as in 2.x.",

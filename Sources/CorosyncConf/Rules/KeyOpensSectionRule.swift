@@ -1,5 +1,6 @@
 enum KeyOpensSectionRule: Rule {
   static let ids: [RuleID] = ["key-opens-section"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "A line of the form \"key: value {\".",
     why: "Any line that contains \"{\" opens a section, so the key is lost and the section gets an "

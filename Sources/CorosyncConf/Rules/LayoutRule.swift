@@ -1,6 +1,11 @@
 /// Finds lines that corosync reads differently than they were meant, such as `token: 5000;`.
 enum LayoutRule: Rule {
   static let ids = CorrectedLayout.Fault.RuleName.allCases.map { RuleID(rawValue: $0.rawValue) }
+  /// The faults that can be in a value which corosync accepts, as in `secauth: on # comment`.
+  static let refusingIDs: [RuleID] = [
+    "invisible-character", "character-look-alike", "html-code", "statements-on-one-line",
+    "semicolon-at-end", "inline-comment", "quoted-value",
+  ]
   static let stage = RuleStage.parse
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(

@@ -1,5 +1,6 @@
 enum LinkAddressesSwappedRule: Rule {
   static let ids: [RuleID] = ["link-addresses-swapped"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "A node with two addresses that are each in the network of the other link. A link's "
       + "network is the IPv4 /24 or IPv6 /64 that the other nodes use for it.",

@@ -1,5 +1,6 @@
 enum NodeListRepeatedRule: Rule {
   static let ids: [RuleID] = ["node-list-repeated"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "A second nodelist section with nodes.",
     why: "corosync restarts its node count, so the first node of the second list is merged into "

@@ -1,5 +1,6 @@
 enum NodeNameUnusableRule: Rule {
   static let ids: [RuleID] = ["node-name-unusable"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "Node names that contain characters other than letters, digits, \"-\", \".\" and \"_\".",
     why: "No host has such a name, so corosync can't identify the local node by it. Other cluster "

@@ -1,5 +1,6 @@
 enum NozzleUnusableRule: Rule {
   static let ids: [RuleID] = ["nozzle-unusable"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "A nozzle section with a name and without ipaddr or ipprefix, with an ipaddr that is "
       + "not an address, or with an ipprefix above 30 for an IPv4 address.",

@@ -1,5 +1,6 @@
 enum PacketSizeRule: Rule {
   static let ids: [RuleID] = ["netmtu-too-low", "netmtu-too-high", "window-too-large"]
+  static let refusingIDs: [RuleID] = ["netmtu-too-low"]
   static let explanation = RuleExplanation(
     finds: "A netmtu below 576 bytes or above 65536 (65535 with udp and udpu). With udp and udpu "
       + "also a window_size or max_messages above 256000 / netmtu.",

@@ -1,5 +1,6 @@
 enum PingTimeoutLowRule: Rule {
   static let ids: [RuleID] = ["ping-timeout-low"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "A link whose ping timeout is below 200 ms; by default it is token / knet_pong_count.",
     why: "libknet 1.27 and later refuse it. corosync 3.1.8 and later then exit right after "

@@ -1,12 +1,13 @@
 enum ReservedKeyRule: Rule {
   static let ids: [RuleID] = ["reserved-key"]
+  static let refusingIDs = ids
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "A key that corosync sets itself, or that only cmap clients can set.",
     why: "corosync overwrites the value, or does not read it because a value from the file has the "
       + "wrong type.",
     example: ExampleBuilder.tail("cfg {", "  shutdown_timeout: 5000", "}"),
-    fix: "Remove the key; set it with corosync-cmapctl if you need it.",
+    fix: "Remove the key, and set it with corosync-cmapctl if you need it.",
     source: "cmap_keys(7)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -1,5 +1,6 @@
 enum ResourceStopsHostRule: Rule {
   static let ids: [RuleID] = ["resource-stops-host"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "A resource in the resources section with recovery reboot or shutdown.",
     why: "corosync reboots or shuts down the host immediately, without confirmation.",

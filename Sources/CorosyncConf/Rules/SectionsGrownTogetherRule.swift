@@ -1,5 +1,6 @@
 enum SectionsGrownTogetherRule: Rule {
   static let ids: [RuleID] = ["sections-grown-together"]
+  static let refusingIDs = ids
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "Two nodes in one node section, two links in one interface section, or two subsystems "

@@ -2,6 +2,7 @@ enum SettingUnusedRule: Rule {
   static let ids: [RuleID] = ["setting-unused"]
   static let explanation = RuleExplanation(
     finds: "to_logfile without logfile, last_man_standing_window without last_man_standing, "
+      + "auto_tie_breaker_node without auto_tie_breaker, an unknown node among others in that key, "
       + "knet_compression_level and knet_compression_threshold without knet_compression_model, and "
       + "max_network_delay without heartbeat_failures_allowed; with transport udp, also mcastaddr "
       + "and ttl together with broadcast: yes.",
@@ -12,7 +13,23 @@ enum SettingUnusedRule: Rule {
     source: "corosync.conf(5); votequorum(5)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    logFile(subject) + window(subject) + compression(subject) + delay(subject) + multicast(subject)
+    let ofQuorum = window(subject) + tieBreaker(subject)
+    return ofQuorum + logFile(subject) + compression(subject) + delay(subject) + multicast(subject)
+  }
+
+  private static func tieBreaker(_ subject: RuleSubject) -> [Diagnostic] {
+    guard subject.votequorum.isVoting, let written = subject.quorum.autoTieBreakerNode else {
+      return []
+    }
+    guard subject.quorum.autoTieBreaker?.value == true else {
+      return oneFinding(
+        at: written.range, "auto_tie_breaker_node has no effect without \"auto_tie_breaker: 1\"")
+    }
+    guard case .nodes(let ids) = subject.votequorum.tieBreaker else { return [] }
+    let unknown = subject.unknownNodeIDs(among: ids)
+    // Another rule reports a list in which no node can win.
+    if unknown.isEmpty || unknown == ids { return [] }
+    return oneFinding(at: written.range, "no node has nodeid \(quoted(unknown.map(\.description)))")
   }
 
   private static func multicast(_ subject: RuleSubject) -> [Diagnostic] {

@@ -1,5 +1,6 @@
 enum SubsystemUnreachableRule: Rule {
   static let ids: [RuleID] = ["subsystem-unreachable"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "A subsys that is empty or has a dot.",
     why: "corosync does not find the settings in cmap, so they have no effect and invalid values "

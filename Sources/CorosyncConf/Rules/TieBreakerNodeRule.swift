@@ -1,10 +1,11 @@
 enum TieBreakerNodeRule: Rule {
   static let ids: [RuleID] = ["tie-breaker-node"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds:
       "An auto_tie_breaker_node that is not lowest, highest or a space-separated list of node IDs, "
-      + "that names an unknown node, or that is set without auto_tie_breaker. Also a quorum device "
-      + "tie_breaker that is not the nodeid of any node.",
+      + "or that names only unknown nodes. Also a quorum device tie_breaker that is not the nodeid "
+      + "of any node.",
     why: "corosync disables the tie breaker, or reads the list only up to the first comma. If no "
       + "node has the ID, neither partition ever wins a tie, and corosync-qnetd gives its vote to "
       + "an arbitrary partition.",
@@ -19,13 +20,14 @@ enum TieBreakerNodeRule: Rule {
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     guard subject.votequorum.isVoting else { return [] }
     var findings: [Diagnostic] = []
-    if let written = subject.quorum.autoTieBreakerNode,
+    if subject.quorum.autoTieBreaker?.value == true,
+      let written = subject.quorum.autoTieBreakerNode,
       let message = message(written.value, subject)
     {
       findings.append(finding(at: written.range, message))
     }
     if case .node(let id) = subject.votequorum.device?.tieBreaker,
-      let written = subject.quorum.device?.net.tieBreaker, let message = unknown([id], subject)
+      let written = subject.quorum.device?.net.tieBreaker, let message = noWinner([id], subject)
     {
       findings.append(finding(at: written.range, message))
     }
@@ -33,9 +35,6 @@ enum TieBreakerNodeRule: Rule {
   }
 
   private static func message(_ text: String, _ subject: RuleSubject) -> String? {
-    guard subject.quorum.autoTieBreaker?.value == true else {
-      return "auto_tie_breaker_node has no effect without \"auto_tie_breaker: 1\""
-    }
     let tieBreaker = subject.votequorum.tieBreaker
     if tieBreaker == .off {
       return
@@ -47,16 +46,20 @@ enum TieBreakerNodeRule: Rule {
       return "only \(quoted(ids.map(\.description))) of \"\(redacted(text))\" is read; separate "
         + "the IDs with spaces"
     }
-    return unknown(ids, subject)
+    return noWinner(ids, subject)
   }
 
-  /// Returns the message about ids that no node has.
-  ///
-  /// Nil if all of them belong to nodes, or if some nodes have no id.
-  private static func unknown(_ ids: [NodeID], _ subject: RuleSubject) -> String? {
-    let known = Set(subject.nodes.compactMap(\.id?.value))
-    let unknown = ids.filter { !known.contains($0) }
-    guard known.count == subject.nodes.count, !unknown.isEmpty else { return nil }
-    return "no node has nodeid \(quoted(unknown.map(\.description)))"
+  /// Returns the message about a list of ids of which no node has any; nil for other lists.
+  private static func noWinner(_ ids: [NodeID], _ subject: RuleSubject) -> String? {
+    guard subject.unknownNodeIDs(among: ids) == ids else { return nil }
+    return "no node has nodeid \(quoted(ids.map(\.description)))"
+  }
+}
+
+extension RuleSubject {
+  /// Returns the ids that no node has; empty if that is unclear, because some nodes have no id.
+  func unknownNodeIDs(among ids: [NodeID]) -> [NodeID] {
+    let known = configuration.nodeIDs
+    return known.count == nodes.count ? ids.filter { !known.contains($0) } : []
   }
 }

@@ -19,7 +19,7 @@ enum TimerTooLowRule: Rule {
     let writtenTimer = totem.tokenRetransmit?.range ?? totem.token?.range
     let writtenFactor = totem.tokenRetransmitsBeforeLoss?.range ?? totem.tokenCoefficient?.range
     let causeOfDefaults = writtenTimer ?? writtenFactor
-    return zip(limits, values).compactMap { timer, value in
+    let findings: [Diagnostic] = zip(limits, values).compactMap { timer, value in
       let (name, limit) = timer
       guard value.rawValue < limit else { return nil }
       let own = subject.projection["totem.\(name)"]
@@ -34,6 +34,14 @@ enum TimerTooLowRule: Rule {
         }
       return finding(at: place ?? subject.place(ofSection: "totem"), message)
     }
+    guard let token = totem.token, let advice = token.value.adviceIfMeantAsSeconds,
+      findings.contains(where: { $0.range == token.range })
+    else { return findings }
+    let inSeconds = finding(
+      at: token.range,
+      "token is in milliseconds, and \"\(token.value.rawValue)\" is too low for corosync; \(advice)"
+    )
+    return findings.filter { $0.range != token.range } + [inSeconds]
   }
 
   private static let limits: [(name: String, limit: UInt32)] = [

@@ -1,5 +1,6 @@
 enum TokenTooHighRule: Rule {
   static let ids: [RuleID] = ["token-too-high"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "A token timeout above 1789569600 ms (20 days), or one whose warning time, "
       + "token_warning percent of it, is above 42949672 ms. With the default token_warning that is "

@@ -1,5 +1,6 @@
 enum TwoNodeOnProxmoxRule: Rule {
   static let ids: [RuleID] = ["two-node-on-proxmox"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "With --for proxmox, two_node in a cluster of two nodes.",
     why: "If the nodes lose contact, both stay quorate (split brain). Proxmox VE fences only a "

@@ -83,8 +83,8 @@ extension RuleSubject {
 }
 
 extension KeyInSection {
-  /// Keys that only tools for managing clusters read: pcs identifies a cluster by `cluster_uuid`.
-  private static let ofTools: Set<String> = ["totem.cluster_uuid"]
+  /// True if only tools for managing clusters read the key: pcs identifies a cluster by it.
+  var isReadByTools: Bool { fullPath == "totem.cluster_uuid" }
 
   /// True for `ringX_addr`, which the manual writes for all links; it is no key itself.
   var isAddressPlaceholder: Bool { name == "ringX_addr" && path == "nodelist.node" }
@@ -94,7 +94,7 @@ extension KeyInSection {
     if isAddressPlaceholder { return true }
     // Reserved names, and names with a dot, have rules of their own.
     guard ownEntry == nil, home.isKnown, !isReserved, !name.contains(".") else { return false }
-    return !Self.ofTools.contains(fullPath)
+    return !isReadByTools
   }
 
   /// The place of the key in words.

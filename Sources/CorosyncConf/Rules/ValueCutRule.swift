@@ -1,5 +1,6 @@
 enum ValueCutRule: Rule {
   static let ids: [RuleID] = ["value-cut"]
+  static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds: "A name or value whose last character ends with the byte A0 in UTF-8, such as à, Š or a "
       + "no-break space.",

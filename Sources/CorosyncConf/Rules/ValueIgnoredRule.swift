@@ -1,12 +1,13 @@
 enum ValueIgnoredRule: Rule {
   static let ids: [RuleID] = ["value-ignored"]
+  static let refusingIDs = ids
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
     finds: "An invalid value that corosync or libknet ignores, replaces with the default, or "
       + "misinterprets. For example, secauth: yes means off.",
     why: "corosync starts, but does not behave as the file says. At most it logs a message.",
     example: ExampleBuilder.totem("block_unlisted_ips: off"),
-    fix: "Use a valid value. \"explain KEY\" lists them.",
+    fix: "Use one of the values that \"corosync-edit explain\" lists for the key.",
     source: "totemconfig.c totem_volatile_config_set_boolean_value; libknet")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -26,7 +26,8 @@ package enum EditorCheckMode: Sendable {
       // An unreadable file has no meaning that could be compared.
       guard isRunning, configuration.document.isWellFormed else { return findings }
       let subject = HazardSubject(from: live, to: configuration, options: options)
-      return (findings + Self.findings(aboutHazardsOf: subject, options)).sortedByPosition()
+      let hazards = Self.findings(aboutHazardsOf: subject, options)
+      return findings.adding(ofChange: hazards, in: configuration.document).sortedByPosition()
     }
   }
 

@@ -96,13 +96,17 @@ public struct Linter: Sendable {
     var kept = all.filter { !suppressions.suppress($0, in: document) }
     if !options.daemonOnly, !isDraft {
       kept = joiningFindingsOfOldRelease(kept, in: configuration, &suppressions)
-      if let change { kept += findings(about: change, besides: all, asPlainFile: asPlainFile) }
+      if let change {
+        let refusals = findings(about: change, besides: all, asPlainFile: asPlainFile)
+        kept = kept.adding(ofChange: refusals.filter(options.shows), in: document)
+      }
       // This comes last, when it is known which comments have suppressed nothing.
       kept += suppressions.complaints(idle: idleRules(hasBase: change != nil), ruleNames)
         .withRepairsThatFit(document).withAllowedRepairs(in: document)
       kept = kept.sortedByPosition()
     } else if !options.daemonOnly, isTemplate, let change {
-      kept = (kept + change.findings(asTemplate: templateCheck, besides: all)).sortedByPosition()
+      let refusals = change.findings(asTemplate: templateCheck, besides: all)
+      kept = kept.adding(ofChange: refusals.filter(options.shows), in: document).sortedByPosition()
     }
 
     var fingerprints = FingerprintMaker(document, identity: source.identity)
@@ -146,7 +150,7 @@ public struct Linter: Sendable {
     guard change.wasTemplate else { return change.findings(besides: asPlainFile) }
     let reportedRules = Set(all.map(\.rule))
     return change.findings(asTemplate: templateCheck, besides: all).filter {
-      !reportedRules.contains($0.rule)
+      $0.rule.isAddedMistake || !reportedRules.contains($0.rule)
     }
   }
 
@@ -155,7 +159,8 @@ public struct Linter: Sendable {
     // If a baseline covered a finding about a change, it would accept every later change there.
     let rule = finding.diagnostic.rule
     let isAboutChange = LintHazardDescription[rule] != nil || rule == "config-version-not-raised"
-    return !isAboutChange
+    let isAddedMistake = rule.isAddedMistake && finding.diagnostic.severity == .error
+    return !isAboutChange && !isAddedMistake
   }
 
   /// Adds the findings of the team's requirements to those of the rules.

@@ -36,6 +36,9 @@ public struct EditRequest: Sendable {
   /// What the caller does itself around the change.
   package var work = WorkOfCaller()
 
+  /// True if the operations undo an earlier change.
+  package var undoesChange = false
+
   /// The offline nodes for whose host names the members were seen to use different addresses.
   var disputedNodes: Set<NodeID> = []
 
@@ -46,6 +49,11 @@ public struct EditRequest: Sendable {
 
   /// True if the user supplies or restores a file, and does not only name what to change in it.
   var isOfWholeFile: Bool { if case .operations = content { false } else { true } }
+
+  /// True if the user sets keys by their path.
+  var setsKeysByPath: Bool {
+    if case .operations(let operations) = content { operations.setsKeysByPath } else { false }
+  }
 
   /// True if the user sets `config_version`.
   var setsVersion: Bool {
@@ -82,6 +90,7 @@ public struct EditRequest: Sendable {
   func with(_ content: Content) -> EditRequest {
     var request = EditRequest(content, command: command, user: user, login: login)
     request.disputedNodes = disputedNodes
+    request.undoesChange = undoesChange
     return request
   }
 
@@ -89,7 +98,7 @@ public struct EditRequest: Sendable {
   var waivedChecks: Set<CheckName> {
     switch content {
     case .copy, .restore: CheckName.preventive
-    case .operations, .candidate: []
+    case .operations, .candidate: undoesChange ? CheckName.preventive : []
     }
   }
 

@@ -11,7 +11,7 @@ extension SafeEditor {
     on renumbering: ObservedRenumbering? = nil, notesOfCopy: [String] = []
   ) throws(SafeEditError) -> ChangeOutcome {
     let restarts = methods.contains(.restart)
-    let editor = restarts ? restartingDevice : self
+    let editor = restarts ? restarting : self
     let restarter = restarts ? try ChangeRestarter(context, request) : nil
     if renumbering == nil {
       if let outcome = try editor.continueWork(of: request, methods, restarter) { return outcome }
@@ -35,12 +35,12 @@ extension SafeEditor {
     }
   }
 
-  /// This editor, with no node objecting to what a restart of corosync-qdevice avoids.
-  private var restartingDevice: SafeEditor {
+  /// This editor, with no node objecting to what a restart avoids.
+  private var restarting: SafeEditor {
     // A change that is planned from the running file begins anew from the options.
     var options = options
-    options.forcedChecks.insert(.deviceTimeoutLowered)
-    return SafeEditor(context.with(options: options).waiving([.deviceTimeoutLowered]))
+    options.forcedChecks.formUnion(CheckName.avoidedByRestart)
+    return SafeEditor(context.with(options: options).waiving(CheckName.avoidedByRestart))
   }
 
   /// Continues the series or the job of an earlier run of the same request; nil if there is none.

@@ -52,6 +52,9 @@ struct ChangeFrontEnd {
   /// The meaning of the `config_version` in a complete file.
   var versionRole = EditRequest.ConfigVersionTreatment.content
 
+  /// True if the operations undo an earlier change.
+  var undoesChange = false
+
   /// True if nodes may have different files before the change.
   var unifiesFiles = false
 
@@ -101,6 +104,7 @@ struct ChangeFrontEnd {
     var request = EditRequest(content)
     request.versionRole = versionRole
     request.work = work
+    request.undoesChange = undoesChange
     let methods = allowedMethods(inSteps: inSteps)
 
     let signals = signals ?? stopSignals(forContentIn: source?.name)
@@ -287,10 +291,8 @@ struct ChangeFrontEnd {
       let steps = PlanText(edit.plan, from: edit.live, to: edit.candidate).steps
       return text.objectionsWithoutAdvice + SeriesText.offer(steps, option: "--in-steps")
     case .restart?:
-      let restartsOnlyDevice = edit.plan.needsEarlyDeviceRestart && !edit.plan.needsFullStop
-      let subject = restartsOnlyDevice ? "corosync-qdevice" : "the whole cluster"
       return text.objectionsWithoutAdvice + [
-        "hint: to make the change with a restart of \(subject), add --restart"
+        "hint: to make the change with a restart of \(edit.plan.subjectOfRestart), add --restart"
       ]
     default: return text.objections + text.adviceOnLostNodes
     }

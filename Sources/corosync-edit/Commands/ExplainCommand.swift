@@ -46,7 +46,9 @@ struct ExplainCommand: CommandWithOutputOptions {
     // A check can have the same name as a rule or a key; the text then shows both.
     let blocksOfCheck = check.map { [$0.lines] } ?? []
     switch (explanation, check) {
-    case (.rule(let rule), _): try console.print(rule, Self.blocks([rule.lines] + blocksOfCheck))
+    case (.rule(let rule), _):
+      try console.print(
+        rule, Self.blocks([rule.lines, check?.lines(after: rule)].compactMap(\.self)))
     case (.keys(let keys), _):
       try console.print(keys, Self.blocks(blocksOfCheck + keys.map(\.lines)))
     case (_, let check?): try console.print(check.json, Self.blocks(blocksOfCheck))

@@ -48,6 +48,7 @@ struct RestoreCommand: ChangingCommand {
     let name = history.name(of: chosen)
     var frontEnd = ChangeFrontEnd(target, change)
     frontEnd.action = "Undo change \(name)"
+    frontEnd.undoesChange = true
     if choice == .last, let warning = history.warningOfRedo(byUndoing: chosen) {
       frontEnd.additions.warnings = [warning]
     }

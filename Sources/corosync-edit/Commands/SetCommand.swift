@@ -34,20 +34,12 @@ struct SetCommand: ChangingCommand {
       throw ValidationError("\(error)")
     }
     let target = try TargetFile(files, console, for: change)
-    try refuseTokenInSeconds(among: typed, target)
     let operations = typed.map { $0.translatingDuration() }
     var frontEnd = ChangeFrontEnd(target, change)
     frontEnd.corrections[.keyNotRead] = correctedCommand(for: operations, target).map {
       "you probably meant: \(command: $0)"
     }
     try frontEnd.run(.operations(operations))
-  }
-
-  private func refuseTokenInSeconds(among operations: [SetKey], _ target: TargetFile) throws {
-    guard let number = operations.lazy.compactMap(\.tokenMeantAsSeconds).first else { return }
-    let reason = "totem.token is in milliseconds; did you mean \(number)s?"
-    throw CommandError(
-      .refused, reason, hints: ["give the unit: \(number)s, or \(number)ms if you mean that"])
   }
 
   /// Returns a corrected command if the typed one would write a key that no program reads.
@@ -59,7 +51,7 @@ struct SetCommand: ChangingCommand {
       guard let changed = try? operation.apply(to: document) else { return nil }
       document = changed
     }
-    let unread = MisnamedKey.added(to: Configuration(document), since: live)
+    let unread = MisnamedKey.added(to: Configuration(document), since: live, areSetByPath: true)
     if unread.isEmpty { return nil }
     var words = Invocation.current.arguments
     // Each unread key must have exactly one correction, which replaces its path in the arguments.

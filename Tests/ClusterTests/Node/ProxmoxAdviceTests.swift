@@ -26,7 +26,8 @@ struct ProxmoxAdviceTests {
     defer { lab.takeDown() }
     if !othersKeepQuorum {
       try lab.require(
-        "corosync-edit set 'nodelist.node[name=tres].quorum_votes' 2 --in-steps --yes")
+        "corosync-edit set 'nodelist.node[name=tres].quorum_votes' 2 --in-steps --yes "
+          + "--force no-node-can-fail")
     }
     let files = "qemu-server/100.conf lxc/101.conf host.fw"
     try lab.require("cd /etc/pve/nodes/tres && mkdir -p qemu-server lxc && touch \(files)")

@@ -198,10 +198,11 @@ extension MovingClusterTests {
     @Test func manyVotesComeAndGoInSteps() throws {
       let lab = try lab(3, [])
       defer { lab.takeDown() }
-      let set = try lab.edit("quorum", "set", "--votes", "uno=3", "--yes")
+      let set = try lab.edit(
+        "quorum", "set", "--votes", "uno=3", "--force", "no-node-can-fail", "--yes")
       #expect(set.status == 0, "\(set)")
       let lines = set.errors.split(separator: "\n")
-      #expect(lines.first?.hasSuffix("steps avoid that [votes-jump]") == true, "\(set)")
+      #expect(lines.contains { $0.hasSuffix("steps avoid that [votes-jump]") }, "\(set)")
       #expect(lines.contains("step 1 of 2: give uno 2 votes"), "\(set)")
       #expect(try running(5, lab, on: "dos").needed == 3)
       let restored = try lab.edit("restore", "last", "--yes", "--format", "json")
@@ -215,7 +216,8 @@ extension MovingClusterTests {
       defer { lab.takeDown() }
       func warnsOfLoss(atVotes votes: Int) throws -> Bool {
         let set = try lab.edit(
-          "quorum", "set", "--votes", "uno=\(votes)", "--force", "members", "--yes")
+          "quorum", "set", "--votes", "uno=\(votes)", "--force", "members", "--force",
+          "no-node-can-fail", "--yes")
         #expect(set.status == 0, "\(set)")
         return set.errors.contains("may lose quorum for an instant")
       }

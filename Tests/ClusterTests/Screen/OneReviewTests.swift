@@ -26,8 +26,8 @@ import Testing
   private static let operations = [
     "link add 1 --network 10.10.1.0/24", "link set 1 --priority 5", "link set 1 --port 5420",
     "link move 1 --network 10.10.2.0/24", "link move 0 --swap 1", "link remove 1",
-    "node rename tres drei", "node rename drei tres", "quorum set --votes tres=2",
-    "quorum set --votes tres=1",
+    "node rename tres drei", "node rename drei tres", "quorum set --votes uno=2 --votes dos=2",
+    "quorum set --votes uno=1 --votes dos=1",
     "node add cuatro --addr 10.10.2.9", "node remove cuatro",
     "quorum set wait_for_all=1",
     "qdevice add qnetd --algorithm lms --tls off", "qdevice set --tie-breaker highest",

@@ -69,7 +69,9 @@ extension MovingClusterTests {
         return lines.count { $0.contains("non-primary component") }
       }
       let before = try losses()
-      let changed = try lab.edit("quorum", "set", "auto_tie_breaker=1", "--yes")
+      let changed = try lab.edit(
+        "quorum", "set", "auto_tie_breaker=1", "--force", "tie-breaker-pending", "--force",
+        "no-node-can-fail", "--yes")
       #expect(changed.output.contains("restart pending: uno and dos"), "\(changed)")
       let restarted = try lab.edit("restart", "--if-needed", "--yes")
       #expect(restarted.output.contains("restarted on uno and dos"), "\(restarted)")

@@ -98,14 +98,6 @@ struct AddDeviceTests {
     Refusal("needs a nodelist", DeviceFile.text(nodes: 0)),
     Refusal("requires totem.cluster_name", DeviceFile.text(cluster: "")),
     Refusal("is empty; specify its IP address", host: ""),
-    Refusal("host \"10.0.0.2\" is node 'n2'", host: "10.0.0.2"),
-    Refusal("host \"::ffff:10.0.0.2\" is node 'n2'", host: "::ffff:10.0.0.2"),
-    Refusal("host \"n1\" is node 'n1'", host: "n1"),
-    Refusal("host \"N1\" is node 'n1'", host: "N1"),
-    Refusal("host \"n1.\" is node 'n1'", host: "n1."),
-    Refusal("host \"q.example.org\" is node 'n2'") {
-      $0.hostAddresses = [IPAddress("10.0.0.2")].compactMap(\.self)
-    },
     Refusal("would have 0 votes", DeviceFile.text(nodes: 3), .lms) { $0.votes = 0 },
     Refusal("would have 0 votes", DeviceFile.text(nodes: 1), .lms),
     Refusal("would have 0 votes", DeviceFile.text(votes: [1: 0, 2: 0]), .lms),

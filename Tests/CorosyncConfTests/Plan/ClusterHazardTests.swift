@@ -198,16 +198,17 @@ struct ClusterHazardTests {
       new: file.with { $0.nodes.append(node(4)) }, hazards: ["quorum-lost"]),
     Case(
       name: "more votes for a node that is away", cluster: away,
-      new: file.with { $0.nodes[2] += "\nquorum_votes: 2" }, hazards: ["quorum-lost"]),
+      new: file.with { $0.nodes[2] += "\nquorum_votes: 2" },
+      hazards: ["quorum-lost", "no-node-can-fail"]),
     Case(
       name: "more votes for a node that is there", cluster: away,
-      new: file.with { $0.nodes[1] += "\nquorum_votes: 2" }, hazards: []),
+      new: file.with { $0.nodes[1] += "\nquorum_votes: 2" }, hazards: ["no-node-can-fail"]),
     Case(
       name: "more expected votes", new: file.with { $0.rest = quorum("expected_votes: 6") },
       hazards: ["quorum-lost"]),
     Case(
       name: "a bit more expected votes", new: file.with { $0.rest = quorum("expected_votes: 5") },
-      hazards: []),
+      hazards: ["no-node-can-fail"]),
     Case(
       name: "more expected votes without quorum",
       cluster: cluster(joined: [1], links: [:], votes: 1, isQuorate: false),
@@ -270,7 +271,7 @@ struct ClusterHazardTests {
       let fromFiles = sample.hazards.filter {
         [
           "all-links-replaced", "node-id-changed", "node-list-removed", "tie-breaker-removed",
-          "device-nodes-changed", "split-brain", "never-quorate",
+          "device-nodes-changed", "split-brain", "never-quorate", "no-node-can-fail",
         ].contains($0)
       }
       // If a running cluster loses its quorum, faults that follow from it are not reported.

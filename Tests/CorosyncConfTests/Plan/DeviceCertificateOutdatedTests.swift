@@ -34,6 +34,6 @@ struct DeviceCertificateOutdatedTests {
   @Test func withoutACertificateNothingIsLost() {
     #expect(Self.hazards(Self.file("grove")).isEmpty)
     #expect(Self.hazards(Self.file("heath", tls: "off")).isEmpty)
-    #expect(Self.hazards(Self.file("heath", model: "disk")).isEmpty)
+    #expect(Self.hazards(Self.file("heath", model: "disk")).map(\.id) == ["device-model"])
   }
 }

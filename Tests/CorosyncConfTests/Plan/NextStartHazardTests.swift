@@ -65,8 +65,8 @@ struct NextStartHazardTests {
   }
 
   @Test(arguments: [
-    "send_join: 2000", "token: 30000\nconsensus: 36000", "token: 650", "netmtu: 300",
-    "knet_mtu: 576", "knet_mtu: 200\nnetmtu: 1500", "consensus: 100",
+    "send_join: 2000", "token: 30000\nconsensus: 36000", "token: 1000", "netmtu: 576",
+    "knet_mtu: 576", "knet_mtu: 200\nnetmtu: 1500", "consensus: 1000",
     "token: 200000\ninterface {\nknet_ping_interval: 1000\nknet_ping_timeout: 5000\n}",
   ])
   func `a value that works is accepted`(line: String) { #expect(ids(to: totem(line)).isEmpty) }

@@ -29,7 +29,7 @@ struct PlanTextTests {
         "rolling restart of corosync: n1, n2 and n3; quorum is kept",
       ])
     let first = text.risks.filter { !$0.hasPrefix(" ") }.map { $0.prefix { $0 != ":" } }
-    #expect(first == ["refused", "danger"])
+    #expect(first == ["refused", "danger", "danger"])
     #expect(text.risks.last?.hasPrefix("  ") == true)
     #expect(text.advice.first?.hasPrefix("hint: add a link with the new addresses") == true)
   }

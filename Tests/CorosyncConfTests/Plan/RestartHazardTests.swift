@@ -74,7 +74,7 @@ struct RestartHazardTests {
     var subject = HazardSubject(from: file(timeouts.old), to: file(timeouts.new))
     subject.runningDeviceTimeout = timeouts.running
     let plan = Plan(subject)
-    #expect(plan.needsEarlyDeviceRestart == timeouts.losesVote)
+    #expect((plan.subjectOfRestart == "corosync-qdevice") == timeouts.losesVote)
     #expect(!plan.needsFullStop)
   }
 }

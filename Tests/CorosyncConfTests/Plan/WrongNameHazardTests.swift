@@ -50,11 +50,51 @@ struct WrongNameHazardTests {
 
   @Test func `the keys of other programs are accepted`() {
     let advice = adviceForKeys { file in
-      file.totem += "\ncluster_uuid: 1f\nvendor_hint: 2"
+      file.totem += "\ncluster_uuid: 1f"
       file.nodes[0] += "\nsite: a\nnamespace: b"
       file.rest = "monitor {\ntoken_timeout: 5\nring0_addr: 10.0.0.9\n}"
     }
     #expect(advice.isEmpty)
+  }
+
+  @Test(arguments: [
+    "totem {\nvendor_hint: 2\n}", "anything: 1", "my.key: 1", "toten {\ntoken: 5000\n}",
+    "Totem {\nToken: 5000\n}", "runtime {\nconfig {\ntotem {\ntoken: 5000\n}\n}\n}",
+  ])
+  func `an unknown key is refused without a guess too`(lines: String) {
+    #expect(adviceForKeys { $0.rest = lines }.count == 1)
+    let old = PlanFile().with { $0.rest = lines }
+    #expect(adviceForKeys(from: old) { $0.totem += "\ntoken: 5000" }.isEmpty)
+  }
+
+  @Test(arguments: [
+    "totem {\nrrp_problem_count_timeout: 2000\n}", "totem {\nip_dscp: ef\n}",
+    "totem {\ninterface {\nmcastaddr: 239.1.1.1\n}\n}", "service {\nname: pacemaker\nflag: 1\n}",
+  ])
+  func `a key of another release or transport is accepted`(lines: String) {
+    #expect(adviceForKeys { $0.rest = lines }.isEmpty)
+  }
+
+  @Test(arguments: [
+    "totem.tokne", "toten.token", "runtime.config.totem.token", "totem_token", "Totem.Token",
+    "corosync.token",
+  ])
+  func `a library refuses a mistyped path, and names the key`(path: String) throws {
+    var document = PlanFile().configuration.document
+    let change = SetKey(try ConfigurationPath(parsing: path), to: "5000")
+    #expect(throws: EditError.self) { try document.change(change) }
+    let unread = MisnamedKey.added(
+      to: Configuration(try change.apply(to: document)), since: Configuration(document),
+      areSetByPath: true)
+    #expect(unread.count == 1 && ["token", "totem.token"].contains(unread.first?.meant.first))
+  }
+
+  @Test func `a key is set in the section of another program only if the file has it`() throws {
+    let change = SetKey("monitor.interval", to: "5")
+    var document = PlanFile().configuration.document
+    #expect(throws: EditError.self) { try document.change(change) }
+    document = PlanFile().with { $0.rest = "monitor {\nhost: a\n}" }.configuration.document
+    #expect(try document.change(change))
   }
 
   @Test func `only a new node name with a dot is refused, and only for Proxmox VE`() throws {

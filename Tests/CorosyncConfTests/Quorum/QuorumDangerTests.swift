@@ -14,6 +14,12 @@ struct QuorumDangerTests {
 
   private static let device = ["model: net", "votes: 1"]
 
+  /// Returns the hazards without the preventive ones, which `NextFailureHazardTests` has.
+  private static func hazards(from old: PlanFile, to new: PlanFile) -> [Hazard] {
+    let rules = HazardRuleSet.standard.without(Hazard.ID.preventive)
+    return Plan(from: old.configuration, to: new.configuration, rules: rules).hazards
+  }
+
   static let dangers = [
     Case(
       new: quorumFile(3, ["two_node: 1"]), hazard: "split-brain",
@@ -64,7 +70,7 @@ struct QuorumDangerTests {
   ]
 
   @Test(arguments: dangers) func aDangerIsFoundWithWhatHelps(_ sample: Case) throws {
-    let hazards = Plan(from: sample.old.configuration, to: sample.new.configuration).hazards
+    let hazards = Self.hazards(from: sample.old, to: sample.new)
     #expect(hazards.map(\.id.rawValue) == [sample.hazard])
     #expect(hazards.map(\.advice) == [sample.advice])
     #expect(hazards.allSatisfy { $0.message.count < 150 }, "\(hazards)")
@@ -89,7 +95,7 @@ struct QuorumDangerTests {
 
   @Test(arguments: harmless) func whatIsDoneEveryDayIsNoDanger(_ old: PlanFile, _ new: PlanFile) {
     #expect(QuorumSettings(new.configuration).danger == nil)
-    #expect(Plan(from: old.configuration, to: new.configuration).hazards.isEmpty)
+    #expect(Self.hazards(from: old, to: new).isEmpty)
   }
 
   /// The quick check for dangers gives the same result as trying every split of the nodes.

@@ -21,6 +21,28 @@ import Testing
     }
   }
 
+  @Test func everydayChangesMeetNoPreventiveRefusal() throws {
+    var count = 0
+    for file in try CorpusFile.all() where file.isAccepted {
+      let old = Configuration(file.document)
+      let addresses = old.links.map { ($0, "172.31.\($0).99") }
+      let changes: [[any EditOperation]] = [
+        [
+          AddNode(name: "newcomer", id: nil, addresses: Dictionary(uniqueKeysWithValues: addresses))
+        ],
+        [SetKey("totem.token", to: "\(old.timers.token.rawValue + 1000)")],
+        [SetKey("totem.token", to: "30000"), SetKey("totem.consensus", to: "36000")],
+        [ConvertToKnet()],
+      ]
+      for new in changes.compactMap({ try? file.document.applying($0) }) {
+        let hazards = Plan(from: old, to: Configuration(new)).hazards.map(\.id)
+        #expect(Hazard.ID.preventive.isDisjoint(with: hazards), "\(file.name): \(hazards)")
+        count += 1
+      }
+    }
+    #expect(count > 100)
+  }
+
   /// Compare each new finding with its file before you record it.
   ///
   /// With `UPDATE_GOLDEN` the test writes the list anew, and fails.

@@ -123,12 +123,29 @@ struct LintHazardDescriptionTests {
       "device-timeout-lowered", from: withDevice,
       to: withDevice.replacing("model: net", with: "model: net\ntimeout: 6000"), at: "6000",
       withRestart),
+    Change(
+      "tie-breaker-pending", from: withTieBreaker,
+      to: withTieBreaker.replacing("node: 4", with: "node: 3"), at: "node: 3", withRestart),
+    Change(
+      "no-node-can-fail", to: ExampleBuilder.quorum("expected_votes: 4"), at: "expected_votes",
+      "remove expected_votes"),
+    Change("consensus-too-short", to: ExampleBuilder.totem("consensus: 900"), at: "900", "remove"),
+    Change("key-not-read", to: ExampleBuilder.totem("tokne: 5000"), at: "tokne", "use \"token\""),
+    Change(
+      "load-test", to: ExampleBuilder.tail("pload {", "start: yes", "}"), at: "start", "remove"),
+    Change(
+      "link-address-unusable", to: goodFile.replacing("10.0.0.3", with: "127.0.0.3"), at: "127", ""),
+    Change("node-name-repeated", to: goodFile.replacing("tres", with: "dos"), at: "dos", "rename"),
+    Change(
+      "node-loses-guests", to: goodFile.replacing("tres", with: "tres.example.org"), at: "tres",
+      "use \"tres\""),
     Change("change-not-judged", from: LintBench.faulty, to: goodFile, at: "totem", "--dry-run"),
   ]
 
   private func findings(from old: String, to new: String) -> [LintFinding] {
     var options = LintOptions()
     options.release = .debian12
+    if new.contains("tres.example.org") { options.rules.profile = .proxmox }
     options.selected = Set(LintHazardDescription.all.map(\.id) + [LintRules.unusedSuppression])
     let source = LintSource(name: "corosync.conf", bytes: Array(new.utf8), base: Array(old.utf8))
     return Linter(options).lint(source).findings
@@ -144,6 +161,34 @@ struct LintHazardDescriptionTests {
     let lines = change.new.split(separator: "\n", omittingEmptySubsequences: false)
     #expect(lines[finding.span.start.line - 1].contains(change.line), "\(finding.span)")
     #expect(finding.message.contains(change.advice), "\(finding.message)")
+  }
+
+  @Test func `every hazard has a description`() {
+    for rule in LintHazardDescription.all { #expect(RuleDescription(rule.id)?.finds != "") }
+  }
+
+  /// Returns the rule and the severity of each finding, by all rules.
+  private func verdicts(from old: String, to new: String) -> [String] {
+    let raised = new.replacing("config_version: 1", with: "config_version: 2")
+    let source = LintSource(name: "corosync.conf", bytes: Array(raised.utf8), base: Array(old.utf8))
+    return Linter(LintOptions()).lint(source).findings.map { "\($0.rule) \($0.severity)" }
+  }
+
+  @Test(arguments: ["", "logging {\n  debug: {{ debug }}\n}\n"])
+  func `a warning that refuses the change is an error, and is said once`(tail: String) {
+    let mistake = ExampleBuilder.totem("block_unlisted_ips: off") + tail
+    #expect(verdicts(from: goodFile + tail, to: mistake) == ["value-ignored error"])
+    let typo = ExampleBuilder.totem("tokne: 5000") + tail
+    #expect(verdicts(from: goodFile + tail, to: typo) == ["key-not-read error"])
+
+    let later = mistake.replacing("version: 2", with: "version: 2\n  token: 5000")
+    #expect(verdicts(from: mistake, to: later) == ["value-ignored warning"])
+  }
+
+  @Test func `a comment with a reason accepts a new mistake`() {
+    let comment = "# corosync-edit: ignore value-ignored for a newer corosync"
+    #expect(
+      verdicts(from: goodFile, to: ExampleBuilder.totem(comment, "block_unlisted_ips: off")) == [])
   }
 
   @Test func `a change that needs a stop gets no advice to reload`() {

@@ -1,11 +1,12 @@
 import CorosyncConf
+import CorosyncReport
 import CorosyncSafeEdit
 
 /// The manual page with all checks, made from the texts that `explain` prints.
 enum ChecksManual {
   static var text: String {
     let head = """
-      .\\" Made by a test. Edit Sources/CorosyncSafeEdit/Host/CheckDescriptions.
+      .\\" Made by a test. Edit the CheckDescription files in Sources.
       .Dd November 21, 2026
       .Dt COROSYNC-EDIT-CHECKS 8
       .Os

@@ -17,7 +17,10 @@ enum RulesManual {
       and all commands that change a file check it against these rules.
       .Ql corosync-edit explain NAME
       explains one of them.
-      A change that introduces an error is refused.
+      A change that introduces an error is refused, and so is one that adds a warning
+      that is marked as refusing;
+      .Fl -force Ar NAME
+      overrides the latter.
       An existing error is only reported, unless it keeps the running daemons from
       loading the file.
       .Sh RULES
@@ -32,7 +35,7 @@ enum RulesManual {
   }
 
   private static func item(_ rule: RuleDescription) -> String {
-    let severity = rule.severity == "error" ? "" : "(warning)\n"
+    let severity = rule.severity == "error" ? "" : "(\(rule.kind))\n"
     return ".It Cm \(rule.rule)\n\(severity)\(filled(rule.finds))"
   }
 
@@ -88,6 +91,7 @@ enum RulesPage {
       # All rules
 
       `corosync-edit lint` checks these rules. Commands that change a cluster check the new file against the same rules.
+      They refuse a change that adds an error or a refusing warning, and `lint --base` reports such a warning as an error.
       `corosync-edit explain NAME` also shows an example. This page is generated from the program.
 
       """
@@ -100,7 +104,7 @@ enum RulesPage {
   private static func section(_ rule: RuleDescription) -> String {
     let advice = rule.fix.map { "What to do: \($0)" }
     let more = [effect(of: rule), advice?.markdown].compactMap(\.self) + repair(rule)
-    return "\n### \(rule.rule)\n\n**\(rule.severity ?? "warning")**: \(rule.finds.markdown)\n"
+    return "\n### \(rule.rule)\n\n**\(rule.kind)**: \(rule.finds.markdown)\n"
       + (more.isEmpty ? "" : "\n\(more.joined(separator: " "))\n")
   }
 
@@ -116,6 +120,14 @@ enum RulesPage {
 
   private static func repair(_ rule: RuleDescription) -> [String] {
     rule.repair == "none" ? [] : ["`lint --fix` can do it."]
+  }
+}
+
+extension RuleDescription {
+  /// The severity, and if a warning refuses a change.
+  fileprivate var kind: String {
+    if severity == "error" { return "error" }
+    return refusesChange ? "refusing warning" : "warning"
   }
 }
 

@@ -35,7 +35,9 @@ LINK_MOVE = Change(
     struck_version=3,
     last_version=5,
 )
-VOTES = Change("votes", "quorum set --votes uno=2", "quorum_votes")
+# With three nodes, a second vote makes its node indispensable.
+SET_VOTES = "quorum set --force no-node-can-fail --votes"
+VOTES = Change("votes", f"{SET_VOTES} uno=2", "quorum_votes")
 CIPHER = Change("cipher", "set totem.crypto_cipher aes128", "crypto_cipher")
 KEY_RENEW = Change("key-renew", "key renew", "keyfile")
 
@@ -75,7 +77,7 @@ FOURTH_NODE_REMOVE = Change(
     "node-remove", "node remove cuatro", "nodeid", Layout(node_count=4, is_last_node_stopped=True)
 )
 # With these two, uno alone is quorate; with the old file, dos and tres are quorate without uno.
-MAJORITY = Change("majority", "quorum set --votes uno=3", "quorum_votes", last_version=3)
+MAJORITY = Change("majority", f"{SET_VOTES} uno=3", "quorum_votes", last_version=3)
 LMS_DEVICE_ADD = Change(
     "qdevice-add-lms",
     f"qdevice add {DEVICE_HOST} --algorithm lms",
@@ -83,6 +85,4 @@ LMS_DEVICE_ADD = Change(
     Layout(has_qnetd=True),
 )
 # With this one, uno and dos are no longer quorate without tres.
-NEEDED_VOTE = Change(
-    "needed-vote", "quorum set --votes tres=2", "quorum_votes", Layout(node_count=3)
-)
+NEEDED_VOTE = Change("needed-vote", f"{SET_VOTES} tres=2", "quorum_votes", Layout(node_count=3))

@@ -52,7 +52,8 @@ struct InterruptedCommand: Trouble {
     let network = "10.0.\(Networks.new).0/24"
     return switch work {
     case .set: ("set totem.token 5000", 400)
-    case .setVotes: ("set nodelist.node[name=\(lastName)].quorum_votes 3", 800)
+    case .setVotes:
+      ("set nodelist.node[name=\(lastName)].quorum_votes 3 --force no-node-can-fail", 800)
     case .setCipher: ("set totem.crypto_cipher aes128", 1000)
     case .addLink: ("link add 1 --network \(network)", 400)
     case .moveLink: ("link move 0 --network \(network)", 1600)

@@ -14,7 +14,8 @@ import Testing
 
   @Test func `steps that the guards roll back are waited for`() {
     Cluster.run { cluster in
-      let votes = "set nodelist.node[name=node2].quorum_votes 3 --confirm-within 10s"
+      let votes =
+        "set nodelist.node[name=node2].quorum_votes 3 --force no-node-can-fail --confirm-within 10s"
       #expect(cluster.typeAtOnce(votes).status == 0)
       cluster.pause(seconds: 13)
       for command in Self.readers {
@@ -49,7 +50,8 @@ import Testing
   /// Without the new vote of node1, the loss of node2 would cost quorum.
   @Test func `a hold is shown everywhere, and the advised confirmation works`() {
     Cluster.run(machines: 2) { cluster in
-      let vote = "set nodelist.node[name=node1].quorum_votes 2 --confirm-within 60s"
+      let vote =
+        "set nodelist.node[name=node1].quorum_votes 2 --force no-node-can-fail --confirm-within 60s"
       let change = cluster.type(vote)
       #expect(change.status == 0, "\(change)")
       cluster.world.state.withLock { $0.losePower(1) }

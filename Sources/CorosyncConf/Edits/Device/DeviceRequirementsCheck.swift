@@ -46,7 +46,7 @@ struct DeviceRequirementsCheck {
 
   /// Throws for settings that corosync-qdevice refuses or that don't fit this cluster.
   func check(_ settings: DeviceSettings) throws(EditError) {
-    if let host = settings.host { try check(host: host, settings.hostAddresses) }
+    if let host = settings.host { try check(host: host) }
     if settings.port == 0 { throw Self.outOfRange("port", 0, "1 to 65535") }
     let times: [(String, Milliseconds?, ClosedRange<UInt32>)] = [
       ("timeout", settings.timeout, 1...UInt32.max),
@@ -70,8 +70,8 @@ struct DeviceRequirementsCheck {
       "\(setting) \"\(value)\" is out of range", instead: "corosync-qdevice accepts \(range)")
   }
 
-  /// Throws if the host of corosync-qnetd is invalid, or is one of the cluster's nodes.
-  private func check(host: String, _ resolvedAddresses: [IPAddress]) throws(EditError) {
+  /// Throws if the host of corosync-qnetd is invalid.
+  private func check(host: String) throws(EditError) {
     if host.isEmpty {
       throw .refused(
         "the corosync-qnetd host is empty",
@@ -84,16 +84,6 @@ struct DeviceRequirementsCheck {
       throw .refused(
         "host \"\(redacted(host))\" is neither an IP address nor a host name",
         instead: "a host name consists of letters, digits, \"-\", \"_\" and dots")
-    }
-    let nameAndAddresses = [IPOrHostName(name)] + resolvedAddresses.map(IPOrHostName.address)
-    let identities = nameAndAddresses.map(\.identity)
-    for node in configuration.nodes {
-      let texts = node.addresses.texts + [node.name?.value].compactMap(\.self)
-      if texts.contains(where: { identities.contains(IPOrHostName($0).identity) }) {
-        throw .refused(
-          "host \"\(redacted(host))\" is \(node.quotedMention) of this cluster",
-          instead: "corosync-qnetd must run outside the cluster")
-      }
     }
   }
 

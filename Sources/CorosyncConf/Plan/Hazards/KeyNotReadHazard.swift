@@ -1,7 +1,7 @@
-/// A new key that nothing reads, and that was evidently meant as another one.
+/// A new key that nothing reads.
 ///
-/// The daemon stores it as text and goes on with the old setting. Other unknown keys may belong to
-/// a newer release or to another program, and are accepted.
+/// The daemon stores it as text and goes on with the old setting. Other programs may keep their own
+/// keys in a node, and in sections of their own, unless these look misspelt.
 enum KeyNotReadHazard: HazardRule {
   static let ids: [Hazard.ID] = [.keyNotRead]
 
@@ -9,7 +9,9 @@ enum KeyNotReadHazard: HazardRule {
     // A misspelt section is one mistake, however many keys it has.
     var reportedSections: Set<String> = []
     var hazards: [Hazard] = []
-    for key in MisnamedKey.added(to: subject.new, since: subject.old) {
+    let added = MisnamedKey.added(
+      to: subject.new, since: subject.old, areSetByPath: subject.setsKeysByPath)
+    for key in added {
       let section = key.names.split(separator: ".").dropLast().joined(separator: ".")
       let isInUnknownSection = !section.isEmpty && Catalogue.section(section) == nil
       if isInUnknownSection, !reportedSections.insert(section).inserted { continue }

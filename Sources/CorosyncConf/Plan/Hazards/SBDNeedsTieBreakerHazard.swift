@@ -40,8 +40,8 @@ enum SBDNeedsTieBreakerHazard: HazardRule {
       return "keep auto_tie_breaker in effect, without two_node; if it was set after corosync "
         + "started, first run: \(old.commandToRestartUnderSBD)"
     }
-    return "use a quorum device and no two_node, or first run: corosync-edit quorum set "
-      + "auto_tie_breaker=1 wait_for_all=1 && \(old.commandToRestartUnderSBD)"
+    let setting: ShellCommand = "corosync-edit quorum set auto_tie_breaker=1 wait_for_all=1"
+    return "use a quorum device and no two_node, or first run: \(old.restartingUnderSBD(setting))"
   }
 
   private static func canTie(_ settings: QuorumSettings) -> Bool {

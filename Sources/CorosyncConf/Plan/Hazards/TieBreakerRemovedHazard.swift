@@ -9,23 +9,22 @@ enum TieBreakerRemovedHazard: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let settings = QuorumSettings(subject.old)
-    var tieBreakers: [(key: String, program: String, nodes: Set<NodeID>)] = []
+    var tieBreakers: [(key: String, nodes: Set<NodeID>)] = []
     if case .nodes(let ids) = settings.tieBreaker {
-      tieBreakers.append(("quorum.auto_tie_breaker_node", "corosync", Set(ids)))
+      tieBreakers.append(("quorum.auto_tie_breaker_node", Set(ids)))
     }
     if case .node(let id) = settings.device?.tieBreaker {
-      tieBreakers.append(("quorum.device.net.tie_breaker", "corosync-qdevice", [id]))
+      tieBreakers.append(("quorum.device.net.tie_breaker", [id]))
     }
     let lost = tieBreakers.filter { $0.nodes.isDisjoint(with: subject.new.nodeIDs) }
     guard !lost.isEmpty else { return [] }
     return subject.removedNodes.flatMap { node -> [Hazard] in
       guard let id = node.id?.value else { return [] }
-      return lost.filter { $0.nodes.contains(id) }.map { key, program, _ in
+      return lost.filter { $0.nodes.contains(id) }.map { key, _ in
         hazard(
           "\(node.quotedMention) is the tie breaker (\(key)), and without it neither "
             + "partition of an even split stays quorate",
-          advice: "set \(key) to another node, do a rolling restart of \(program), then remove the "
-            + "node")
+          advice: "set \(key) to another node with --restart, then remove the node")
       }
     }
   }

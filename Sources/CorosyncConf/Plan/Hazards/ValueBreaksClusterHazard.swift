@@ -99,12 +99,13 @@ enum ValueBreaksClusterHazard: HazardRule {
       return nil
     }
     let interface = file.interfaces[link]
+    let timer = interface?.pingTimeout ?? interface?.pingInterval
     return Fault(
       kind: "dead links", degree: 0,
       message: "link \(link) times out (\(ping.timeout)) before its next ping "
         + "(\(ping.period) ms), so it does not stay up",
       advice: "set knet_ping_timeout to twice knet_ping_interval or more, and at least 400",
-      range: (interface?.pingTimeout ?? interface?.pingInterval)?.range)
+      range: timer?.range ?? interface?.pongCount?.range ?? file.totem.token?.range)
   }
 
   // MARK: Packets

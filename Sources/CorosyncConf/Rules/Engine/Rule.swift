@@ -15,6 +15,12 @@ public protocol Rule: Sendable {
   /// By default an error if the daemon refuses the file, and otherwise a warning.
   static var severity: Diagnostic.Severity { get }
 
+  /// The names of the warnings for which a change that adds one is refused; none by default.
+  ///
+  /// These are about a line that does not do what it says, or a value that is harmful by itself.
+  /// Other warnings are only shown. A new error always refuses a change.
+  static var refusingIDs: [RuleID] { get }
+
   /// The effect of the rule's repairs on what the daemon loads; `byHand` if there are none.
   static var repair: RuleRepair { get }
 
@@ -33,6 +39,7 @@ public protocol Rule: Sendable {
 extension Rule {
   public static var stage: RuleStage { .advice }
   public static var severity: Diagnostic.Severity { stage.isDaemonRefusal ? .error : .warning }
+  public static var refusingIDs: [RuleID] { [] }
   public static var repair: RuleRepair { .byHand }
   public static var explanation: RuleExplanation {
     RuleExplanation(finds: "", why: "", example: "", fix: "", source: "")

@@ -154,8 +154,8 @@ extension RuleSet {
     // Timers and sizes.
     TimerTooLowRule.self, TokenWarningTooHighRule.self, ConsensusBelowJoinRule.self,
     ConsensusTooLowRule.self, TokenLowRule.self, TokenTooHighRule.self, PingTimersRule.self,
-    PingTimeoutLowRule.self, PacketSizeRule.self, ValueEndsDaemonRule.self, TimerTooHighRule.self,
-    FencedWhileFormingRule.self, DiffersFromGuideRule.self,
+    PingTimeoutLowRule.self, SlowFailoverRule.self, PacketSizeRule.self, ValueEndsDaemonRule.self,
+    TimerTooHighRule.self, FencedWhileFormingRule.self, DiffersFromGuideRule.self,
     // The node list.
     NodeListMissingRule.self, NodeListIgnoredRule.self, NodeUnfindableRule.self,
     LocalNodeMissingRule.self, NodeIDMissingRule.self, NodeIDNeedsIPv4Rule.self,

@@ -17,8 +17,8 @@ struct HazardFindings {
     let wrongValues = Set(faults.filter { $0.severity == .error }.map(\.range))
     let hazards = allHazards.filter { hazard in
       if let range = hazard.range, wrongValues.contains(range) { return false }
-      let isReportedByLint = LintHazardDescription[hazard.id] != nil
-      return isReportedByLint
+      // Most notices only add to the plan of a change.
+      return hazard.kind != .notice || LintHazardDescription[hazard.id] != nil
     }
     let advice = SafeChangeCommands(file: file, subject, hazards)
     let links = linksByAddress
@@ -53,18 +53,22 @@ struct HazardFindings {
   ///
   /// So a single comment in the file can suppress all of them.
   private func finding(about hazards: [Hazard], _ advice: SafeChangeCommands) -> [Diagnostic] {
-    guard let first = hazards.first, let rule = LintHazardDescription[first.id] else { return [] }
+    guard let first = hazards.first else { return [] }
     let notes = hazards.dropFirst().compactMap { other in
       other.range.map { Diagnostic.Note(at: $0, other.message) }
     }
-    let breaksPacemaker =
-      rule.id == .nodeRenamed && [.pcs, .crmsh].contains(subject.options.profile)
+    let place =
+      first.range ?? new.place(ofSection: LintHazardDescription[first.id]?.section ?? "totem")
     return [
       Diagnostic(
-        rule.id, breaksPacemaker ? .error : rule.severity,
-        at: first.range ?? new.place(ofSection: rule.section),
+        first.id, severity(of: first.id), at: place,
         "\(first.message); \(advice.text(for: first))", notes: notes)
     ]
+  }
+
+  private func severity(of id: Hazard.ID) -> Diagnostic.Severity {
+    let breaksPacemaker = id == .nodeRenamed && [.pcs, .crmsh].contains(subject.options.profile)
+    return breaksPacemaker ? .error : LintHazardDescription[id]?.severity ?? .error
   }
 
   /// The link of each address in the new file, by the range of the address.

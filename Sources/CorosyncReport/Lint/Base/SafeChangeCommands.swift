@@ -35,6 +35,7 @@ struct SafeChangeCommands {
       "to stop all nodes for the change: \(apply) --restart"
     case .fullStop: whileStopped
     case .deviceRestart: "to restart corosync-qdevice first: \(apply) --restart"
+    case .restart: "to restart all nodes with the change: \(apply) --restart"
     case .automatic, .noWatchdog, nil: adviceOnNodes(for: hazard)
     }
   }

@@ -100,7 +100,7 @@ struct TemplateChange {
 
   private static let rulesAboutVotes: Set<RuleID> = [
     .quorumLost, .neverQuorate, .splitBrain, .votesJump, .tieBreakerRemoved,
-    .deviceEnded,
+    .deviceEnded, .noNodeCanFail, .tieBreakerPending,
   ]
 
   private static let versionRule = RuleSet.standard.only(["config-version-not-raised"])
@@ -161,6 +161,7 @@ struct TemplateChange {
     case .encryptionSwitchedOn, .encryptionSwitchedOff, .cipherSwitchedAlone, .hashWithoutCipher:
       cryptoPaths
     case .deviceTimeoutLowered: ["quorum.device.timeout"]
+    case .consensusTooShort: ["totem.consensus"]
     default: []
     }
   }

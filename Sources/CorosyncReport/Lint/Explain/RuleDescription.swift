@@ -11,6 +11,8 @@ public struct RuleDescription: Sendable, Encodable {
   /// The stage at which the daemon refuses the file: `parse`, `test`, `start` or `reload`; nil if
   /// the daemon accepts the file.
   public let daemon: String?
+  /// True for a warning for which a change that adds one is refused.
+  public let refusesChange: Bool
   /// The problem that the rule finds: one sentence.
   public let finds: String
   /// The consequences of the problem; nil if the finding needs no more explanation.
@@ -29,6 +31,7 @@ public struct RuleDescription: Sendable, Encodable {
   /// Creates the description of a rule; nil if no rule has this name.
   public init?(_ id: RuleID) {
     rule = id.rawValue
+    refusesChange = id.isAddedMistake
     if let found = RuleSet.rule(id) {
       let explanation = found.explanation(of: id)
       severity = found.severity.rawValue
@@ -122,6 +125,11 @@ public struct RuleDescription: Sendable, Encodable {
       lines += ["", "Repair: lint \(option); the daemon loads what it loaded before."]
     case .changesMap: lines += ["", "Repair: lint \(option); it changes what the daemon loads."]
     case .byHand, nil: break
+    }
+    if refusesChange {
+      lines += [
+        "", "A change that adds this mistake is refused; \"--force \(rule)\" overrides that.",
+      ]
     }
     if let source { lines += ["", "Source: \(source)"] }
     return lines

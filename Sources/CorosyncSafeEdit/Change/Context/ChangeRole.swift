@@ -33,8 +33,11 @@ enum ChangeRole: Sendable {
   /// The series of which the change is a step; nil for none.
   var series: ChangeSeries? { if case .seriesStep(let series, _, _) = self { series } else { nil } }
 
-  /// The checks that don't apply to a step, because its job or series was checked as a whole.
-  var waivedChecks: Set<CheckName> { job != nil || series != nil ? CheckName.ofNewChangesOnly : [] }
+  /// The checks that don't apply to a step, because its work was checked as a whole.
+  var waivedChecks: Set<CheckName> {
+    if job != nil || series != nil { return CheckName.ofNewChangesOnly }
+    return isPartOfRepair ? CheckName.preventive : []
+  }
 
   /// The place of the change in its ``series``.
   var step: Change.Step? { if case .seriesStep(_, let step, _) = self { step } else { nil } }

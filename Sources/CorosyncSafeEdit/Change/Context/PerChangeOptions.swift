@@ -54,7 +54,8 @@ extension PerChangeOptions {
       confirmWithin: options.confirmWithin)
     acceptsDifferentFiles = options.unifiesFiles
     // A node may have a file that its daemon has not loaded yet. Such a file is replaced too.
-    if acceptsDifferentFiles { waived.insert(.version) }
+    // The content that unites the nodes is not new to the cluster.
+    if acceptsDifferentFiles { waived = CheckName.preventive.union([.version]) }
   }
 
   /// Creates the options that another node has sent as ``namesForNodes``.

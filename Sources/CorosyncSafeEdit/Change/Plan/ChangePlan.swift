@@ -146,7 +146,7 @@ extension ChangePlan {
     if let transition = situation.transition { plan.start(with: transition) }
     if methods.contains(.restart), plan.phases.last != .stopAll {
       plan.phases.append(.restart)
-      plan.edit.objections.hazards.removeAll { $0.remedy == .deviceRestart }
+      plan.edit.objections.hazards.removeAll { Hazard.ID.avoidedByRestart.contains($0.id) }
     }
     return plan
   }

@@ -14,6 +14,12 @@ struct ChangePreparation: UsesEditContext {
   func prepare(
     _ request: EditRequest, above usedVersion: UInt64 = 0
   ) throws(SafeEditError) -> PreparedEdit {
+    // Some checks don't apply to some requests. Unless they are waived already, start again without
+    // them.
+    guard perChange.forced.isSuperset(of: request.waivedChecks) else {
+      return try ChangePreparation(context: context.waiving(request.waivedChecks))
+        .prepare(request, above: usedVersion)
+    }
     let snapshot = try readFile()
     let live = configuration(snapshot.bytes)
     switch request.content {
@@ -21,12 +27,7 @@ struct ChangePreparation: UsesEditContext {
       if let objection = live.document.objection(to: .edit) { throw .edit(objection) }
     case .candidate(let bytes, _):
       if let objection = document(bytes).objection(to: .install) { throw .edit(objection) }
-    case .copy, .restore:
-      // Some checks don't apply to such a content. Unless they are waived already, start again
-      // without them.
-      if perChange.forced.isSuperset(of: request.waivedChecks) { break }
-      return try ChangePreparation(context: context.waiving(request.waivedChecks))
-        .prepare(request, above: usedVersion)
+    case .copy, .restore: break
     }
     let state = try clusterState()
     let requested = try content(of: request, from: live, snapshot)
@@ -55,6 +56,7 @@ struct ChangePreparation: UsesEditContext {
   ) throws(SafeEditError) -> PreparedEdit {
     var contentCheck = context.contentCheck
     contentCheck.disputedNodes = request.disputedNodes
+    contentCheck.setsKeysByPath = request.setsKeysByPath
     // A request that sets the version starts from the file, which may have an unloaded edit.
     let mayRunOtherFile = state?.loadedVersion != live.configVersion || request.setsVersion
     if let state, mayRunOtherFile, !plansFromRunningFile {

@@ -18,6 +18,9 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   /// See ``EditRequest/disputedNodes``.
   var disputedNodes: Set<NodeID> = []
 
+  /// See ``EditRequest/setsKeysByPath``.
+  var setsKeysByPath = false
+
   /// Returns a candidate with all objections to it.
   ///
   /// `running` is the configuration that the daemons run if it differs from the file, and
@@ -39,6 +42,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
       cluster: state?.addingOfflineNodes(of: running ?? live, from: cluster), host: facts,
       options: ruleOptions)
     subject.disputedNodes = disputedNodes
+    subject.setsKeysByPath = setsKeysByPath
     subject.runningDeviceTimeout = hostOfDaemon?.runningDeviceTimeout(for: subject)
     subject.changesOnlySharedFile = store.backend.distributes && !members.changesAllNodes(state)
     let plan = Plan(subject, rules: hazardRules)
@@ -52,7 +56,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     let unreadable = mustBeReadable ? unreadableForProxmox(new, old, over: live) : []
     let objections = Objections(
       findings: errors.filter { !$0.isUnreadableForProxmox } + unreadable,
-      hazards: plan.hazards.filter { isRefused($0, state) && canHappen($0) },
+      hazards: avoidableHazards(of: plan, subject, isWritten).filter { isRefused($0, state) },
       preflight: preflight.filter { !accepting.contains($0.check) && !isOverridden($0) })
     return PreparedEdit(
       path: store.file.path.string, snapshot: snapshot, live: live, candidate: candidate,
@@ -155,8 +159,15 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     finding.isForcible && perChange.forced.contains(CheckName(finding.check))
   }
 
-  /// False for the hazards of a reload if no daemon runs.
-  private func canHappen(_ hazard: Hazard) -> Bool { cluster != nil || hazard.concernsStart }
+  /// Returns the hazards that a refusal would prevent.
+  private func avoidableHazards(of plan: Plan, _ subject: HazardSubject, _ isWritten: Bool)
+    -> [Hazard]
+  {
+    // Without a daemon there is no reload.
+    if cluster == nil { return hazardRules.ofStart.hazards(of: subject) }
+    // A node that reboots reads the file that is on its disk, whether the others have loaded it or not.
+    return isWritten ? plan.hazards : plan.hazards.filter { $0.remedy != .restart }
+  }
 
   private func isRefused(_ finding: Diagnostic) -> Bool {
     guard finding.severity == .error else { return false }

@@ -66,10 +66,12 @@ struct EditRemarks {
   /// Adds the hazards that neither stop the change, nor are avoided by the way in which it is made.
   private func addHazards(to plan: inout ShownPlan) {
     for hazard in edit.plan.hazards where !edit.objections.hazards.contains(hazard) {
+      // Its finding is shown.
+      if hazard.id.isAddedMistake { continue }
       if edit.isForNextStart, !hazard.concernsStart { continue }
       if hazard.isRemovedBySteps, edit.takesLinkSteps { continue }
       if hazard.remedy != nil, edit.delivery.stopsAllNodes { continue }
-      if hazard.remedy == .deviceRestart, edit.restarts.shown != nil { continue }
+      if Hazard.ID.avoidedByRestart.contains(hazard.id), edit.restarts.shown != nil { continue }
       let remedy = hazard.id == .votesJump && !edit.steps.isEmpty ? "; steps avoid that" : ""
       let message = "\(hazard.message)\(remedy) [\(hazard.id)]"
       if hazard.kind == .notice, !hazard.isWarning {

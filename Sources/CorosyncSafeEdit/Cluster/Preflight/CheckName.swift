@@ -64,13 +64,15 @@ extension CheckName {
 extension CheckName {
   static let addressNotHere = CheckName(RuleID.addressNotHere)
   static let configVersionShadowed: CheckName = "config-version-shadowed"
-  static let deviceTimeoutLowered = CheckName(RuleID.deviceTimeoutLowered)
   static let duplicateAddress: CheckName = "duplicate-address"
   static let quorumLost = CheckName(RuleID.quorumLost)
   static let rollbackNeedsQuorum = CheckName(RuleID.rollbackNeedsQuorum)
 
   /// The hazards that don't apply if all nodes change at the same time.
   static let harmlessTogether = Set(Hazard.ID.harmlessTogether.map { CheckName($0) })
+
+  /// The hazards that don't apply to a change with a restart.
+  static let avoidedByRestart = Set(Hazard.ID.avoidedByRestart.map { CheckName($0) })
 
   /// The checks that don't apply to work that has begun.
   static let ofNewChangesOnly = preventive.union(Hazard.ID.ofNewChangesOnly.map { CheckName($0) })

@@ -93,9 +93,10 @@ package enum DevicePreflight {
   /// Returns the advice on removing an option; diskless SBD makes that harder for the tie breaker.
   private static func wayToRemove(_ option: String) -> String {
     guard option == "auto_tie_breaker", SBDSettings(in: WorkloadFileReader())?.hasDisk == false
-    else { return "remove quorum.\(option), then do a rolling restart of corosync" }
+    else { return "remove quorum.\(option) with a rolling restart of corosync (--restart)" }
+    let forced = [RuleID.sbdNeedsTieBreaker, .tieBreakerPending].flatMap { ["--force", "\($0)"] }
     let commands = ShellCommand(inOrder: [
-      "corosync-edit unset \("quorum.\(option)") --force \(RuleID.sbdNeedsTieBreaker)",
+      "corosync-edit unset \("quorum.\(option)") \(forced)",
       "corosync-edit restart --all",
     ])
     return "without it, diskless SBD resets all nodes in an even split, so add the device right "

@@ -86,6 +86,7 @@ extension Objection {
     self.init(
       id: hazard.id.rawValue, message: hazard.message, advice: hazard.advice,
       isForcible: hazard.kind == .accepted)
+    risk = hazard.risk
   }
 
   /// Creates the objection to a new file, with the key if the hazard is about a node's address.

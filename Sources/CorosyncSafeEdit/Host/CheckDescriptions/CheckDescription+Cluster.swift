@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 
 extension CheckDescription {
   /// The preflight checks.

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 
 extension CheckDescription {
   /// The checks about a node of Proxmox VE that stands alone, or is about to.

@@ -1,4 +1,5 @@
 package import CorosyncConf
+package import CorosyncReport
 
 /// The explanation of a check, as text or JSON.
 package struct CheckExplanation: Sendable {
@@ -23,9 +24,14 @@ package struct CheckExplanation: Sendable {
     ["check": check.id.rawValue, "meaning": check.meaning, "isForcible": group.isForcible]
   }
 
-  package var lines: [String] {
-    ["\(check.id): check of a change", "", check.meaning, "", effect]
+  package var lines: [String] { [heading, "", check.meaning, "", effect] }
+
+  /// Returns the lines that follow the description of a rule with the same name.
+  package func lines(after rule: RuleDescription) -> [String] {
+    rule.finds == check.meaning ? [heading, "", effect] : lines
   }
+
+  private var heading: String { "\(check.id): check of a change" }
 
   private var effect: String {
     switch group {

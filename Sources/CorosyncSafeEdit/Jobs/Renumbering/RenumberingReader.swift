@@ -178,8 +178,10 @@ struct RenumberingReader: UsesEditContext {
     throws(SafeEditError) -> PreparedEdit
   {
     var options = options
-    // The machines were seen to have their addresses.
-    options.hazardRules = options.hazardRules.without([.addressNotHere])
+    // The machines were seen to have their addresses. Of the preventive checks, only those of
+    // mistyped names may hold up the rescue.
+    let waived = Hazard.ID.preventive.subtracting([.keyNotRead, .nodeLosesGuests])
+    options.hazardRules = options.hazardRules.without(waived.union([.addressNotHere]))
     var snapshot = try rethrowing(store.read())
     // The members' file is the one that changes, whatever this node has on disk.
     if kept != nil { snapshot = snapshot.with(bytes: base.document.bytes) }

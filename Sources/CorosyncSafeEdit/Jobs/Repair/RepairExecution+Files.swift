@@ -88,7 +88,9 @@ extension RepairExecution {
       _ = try? ask(node, .repair(.saveEdit(targetBytes, name: "\(name).base", copies: copies)))
       let path = String(decoding: answer, as: UTF8.self)
       let change = Plan(from: target.file, to: edit.file)
-      let needsRestart = change.needsFullStop || change.needsEarlyDeviceRestart
+      let needsRestart =
+        change.needsFullStop
+        || change.hazards.map(\.id).contains(where: Hazard.ID.avoidedByRestart.contains)
       let method = needsRestart ? "--restart" : "--in-steps"
       let command = machine.state.line("corosync-edit apply \(path) \(method)")
       savedEdits.append(.init(node: node, path: path, command: command.description))

@@ -13,7 +13,7 @@ struct QuorumSetCommand: ChangingCommand {
 
         corosync-edit quorum set two_node=1
         corosync-edit quorum set wait_for_all=1 auto_tie_breaker=1 \\
-          auto_tie_breaker_node=uno,dos
+          auto_tie_breaker_node=uno,dos --restart
         corosync-edit quorum set --votes uno=2 --votes dos=1
       """)
 

@@ -123,6 +123,16 @@ extension CoverageTable {
       of: "token-low", ExampleBuilder.totem("token_coefficient: 0", "token: 999"),
       ExampleBuilder.totem("token_coefficient: 0", "token: 1000")),
     CoverageRow(
+      of: "token-low", ExampleBuilder.totem("token_coefficient: 2000", "token: 99"),
+      ExampleBuilder.totem("token_coefficient: 2000", "token: 100")),
+    CoverageRow(of: "slow-failover", pingTimeout(8030), pingTimeout(8029)),
+    CoverageRow(of: "slow-failover", pingTimeout(8030), pingTimeout(8030, links: 0...0)),
+    CoverageRow(of: "slow-failover", pingTimeout(8030), pingTimeout(8030, mode: "active")),
+    CoverageRow(
+      of: "setting-unused",
+      ExampleBuilder.quorum("auto_tie_breaker: 1", "wait_for_all: 1", "auto_tie_breaker_node: 4 1"),
+      ExampleBuilder.quorum("auto_tie_breaker: 1", "wait_for_all: 1", "auto_tie_breaker_node: 3 1")),
+    CoverageRow(
       of: "ping-timeout-low", ExampleBuilder.totem("token_coefficient: 0", "token: 399"),
       ExampleBuilder.totem("token_coefficient: 0", "token: 400")),
     CoverageRow(

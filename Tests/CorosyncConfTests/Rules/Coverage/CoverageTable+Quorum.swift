@@ -23,7 +23,7 @@ extension CoverageTable {
         $0.addDevice("lms")
       }),
     CoverageRow(
-      "quorum.atb-node-meaningless", of: "tie-breaker-node",
+      "quorum.atb-node-meaningless", of: "setting-unused",
       ExampleBuilder.quorum("auto_tie_breaker_node: lowest"),
       ExampleBuilder.quorum("auto_tie_breaker: 1", "auto_tie_breaker_node: lowest")),
     CoverageRow(

@@ -72,6 +72,17 @@ enum CoverageTable {
     }
   }
 
+  /// Three nodes with default timers, which expel a silent node after 8030 ms.
+  static func pingTimeout(_ timeout: Int, links: ClosedRange<Int> = 0...1, mode: String = "passive")
+    -> String
+  {
+    ExampleBuilder.with { file in
+      file.totem.append("link_mode: \(mode)")
+      file.nodes = (1...3).map { ExampleBuilder.node($0, links: links) }
+      file.interfaces = [["knet_ping_interval: 1000", "knet_ping_timeout: \(timeout)"]]
+    }
+  }
+
   /// Both links have the same number of addresses, but not of the same nodes.
   static let mixedLinks = ExampleBuilder.with {
     $0.nodes = [

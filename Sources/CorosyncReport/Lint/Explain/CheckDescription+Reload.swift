@@ -1,8 +1,11 @@
 import CorosyncConf
 
 extension CheckDescription {
+  /// The descriptions of all hazards that are no rules.
+  static var ofHazards: [CheckDescription] { refusedByReload + harmfulReload + notes }
+
   /// The hazards for which corosync rejects a reload.
-  static let refusedByReload: [CheckDescription] = [
+  package static let refusedByReload: [CheckDescription] = [
     CheckDescription(.keyFileUnusable, "The key file can't be read or is too short."),
     CheckDescription(
       .linkAddressChanged,
@@ -18,7 +21,7 @@ extension CheckDescription {
   ]
 
   /// The hazards that corosync accepts, and that `--force` overrides.
-  static let harmfulReload: [CheckDescription] = [
+  package static let harmfulReload: [CheckDescription] = [
     CheckDescription(
       .addressFloats,
       """
@@ -39,6 +42,9 @@ extension CheckDescription {
       The cipher is switched off while a hash stays on, or on with the same hash and key. The \
       cluster can split during the reload; --restart makes the change while all nodes are stopped.
       """),
+    CheckDescription(
+      .consensusTooShort,
+      "consensus is set below 1000 ms, so a busy node is expelled when the membership changes."),
     CheckDescription(
       .cryptoChanged,
       """
@@ -82,9 +88,9 @@ extension CheckDescription {
     CheckDescription(
       .keyNotRead,
       """
-      corosync ignores the new key, which resembles a known one: it is misspelled, has a suffix, \
-      is in the wrong section, or is in a new section that has the name of a node. Other unknown \
-      keys are accepted, because other programs may read them.
+      corosync ignores the new key, because it is unknown or in the wrong section. Other programs \
+      may keep their own keys in a node, in a section that the file has already, and in a new \
+      section of a file that you supply, unless these look misspelled.
       """),
     CheckDescription(
       .hashWithoutCipher,
@@ -123,6 +129,13 @@ extension CheckDescription {
       .memberRemoved,
       "A node that is still a member is removed. It continues as a separate cluster."),
     CheckDescription(.neverQuorate, "The cluster would be inquorate even with all nodes online."),
+    CheckDescription(
+      .noNodeCanFail,
+      """
+      The cluster survives the failure of any one node, and would not with the new votes or quorum \
+      options. Adding or removing a node, removing the quorum device and disabling two_node are \
+      accepted.
+      """),
     CheckDescription(
       .nodeIDChanged,
       """
@@ -212,6 +225,12 @@ extension CheckDescription {
       This check, never-quorate and device-certificate-outdated also apply with --no-reload.
       """),
     CheckDescription(
+      .tieBreakerPending,
+      """
+      auto_tie_breaker or auto_tie_breaker_node changes without a restart. Once a single node has \
+      rebooted, both halves of a split can be quorate. --restart restarts all nodes with the change.
+      """),
+    CheckDescription(
       .tieBreakerRemoved,
       """
       The change removes the last node that is named in quorum.auto_tie_breaker_node or \
@@ -251,7 +270,7 @@ extension CheckDescription {
   ]
 
   /// The hazards that never stop a change.
-  static let notes: [CheckDescription] = [
+  package static let notes: [CheckDescription] = [
     CheckDescription(
       .deviceNodesChanged,
       """

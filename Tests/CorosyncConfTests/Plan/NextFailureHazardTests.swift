@@ -1,0 +1,76 @@
+import CorosyncConf
+import Testing
+
+/// Quorum settings that do harm only when a node fails or reboots.
+struct NextFailureHazardTests {
+  private static let ffsplit = ["model: net", "votes: 1"]
+
+  private func hazards(
+    _ id: Hazard.ID, from old: PlanFile, to new: PlanFile, in cluster: SeenCluster? = nil
+  ) -> [Hazard] {
+    Plan(from: old.configuration, to: new.configuration, cluster: cluster?.state).hazards
+      .filter { $0.id == id }
+  }
+
+  @Test(arguments: [
+    (quorumFile(3), quorumFile(3, ["expected_votes: 4"]), "remove expected_votes"),
+    (quorumFile(3), quorumFile(3, votes: [3: 0]), "keep the current votes"),
+    (quorumFile(3), quorumFile(3, votes: [1: 2]), "keep the current votes"),
+    (
+      quorumFile(2, ["two_node: 1"]), quorumFile(2, ["two_node: 1", "auto_tie_breaker: 1"]),
+      "two_node=0"
+    ),
+  ])
+  func `the last spare vote is kept`(old: PlanFile, new: PlanFile, advice: String) {
+    let found = hazards("no-node-can-fail", from: old, to: new)
+    #expect(found.count == 1 && found[0].advice.contains(advice), "\(found)")
+  }
+
+  @Test(arguments: [
+    (quorumFile(3), quorumFile(2)), (quorumFile(2, ["two_node: 1"]), quorumFile(2)),
+    (quorumFile(2, ["two_node: 1"]), quorumFile(2, ["two_node: 0", "auto_tie_breaker: 1"])),
+    (quorumFile(2, device: ffsplit), quorumFile(2)),
+    (quorumFile(2, ["two_node: 1"]), quorumFile(2, device: ffsplit)),
+    (quorumFile(4), quorumFile(4, votes: [1: 2])), (quorumFile(2), quorumFile(2, votes: [1: 2])),
+    (quorumFile(3, ["expected_votes: 4"]), quorumFile(3, ["expected_votes: 5"])),
+  ])
+  func `less redundancy can be asked for, and an old lack refuses nothing`(
+    old: PlanFile, new: PlanFile
+  ) {
+    #expect(hazards("no-node-can-fail", from: old, to: new).isEmpty)
+  }
+
+  private func tieBreaker(_ count: UInt32 = 4, _ node: String? = nil) -> PlanFile {
+    quorumFile(
+      count, ["auto_tie_breaker: 1"] + (node.map { ["auto_tie_breaker_node: \($0)"] } ?? []))
+  }
+
+  @Test func `a change of the tie breaker needs a restart`() {
+    let changes = [
+      (quorumFile(4), tieBreaker()), (tieBreaker(), quorumFile(4)),
+      (tieBreaker(), tieBreaker(4, "highest")), (tieBreaker(4, "1 2"), tieBreaker(4, "2 1")),
+    ]
+    for (old, new) in changes {
+      #expect(hazards("tie-breaker-pending", from: old, to: new).map(\.remedy) == [.restart])
+    }
+  }
+
+  @Test func `the same winner needs no restart`() {
+    let changes = [
+      (tieBreaker(), tieBreaker(4, "lowest")), (tieBreaker(4, "4 1"), tieBreaker(3, "1")),
+      (tieBreaker(), tieBreaker(5)), (quorumFile(4), quorumFile(4, ["wait_for_all: 1"])),
+    ]
+    for (old, new) in changes {
+      #expect(hazards("tie-breaker-pending", from: old, to: new).isEmpty)
+    }
+  }
+
+  @Test func `a tie breaker that no daemon has read can be taken back`() {
+    var quorum = ClusterState.QuorumState(
+      isQuorate: true, totalVotes: 4, expectedVotes: 4, quorum: 3, device: nil)
+    quorum.hasTieBreaker = false
+    let cluster = SeenCluster(joined: [1, 2, 3, 4], quorum: quorum)
+    #expect(
+      hazards("tie-breaker-pending", from: tieBreaker(), to: quorumFile(4), in: cluster) == [])
+  }
+}
