@@ -1,6 +1,7 @@
 """Generates edits of a lab's corosync.conf from the catalogue, for the script "edits".
 
-An edit is a dictionary of the keys that it sets. None removes a key.
+An edit is a dictionary of the keys that it sets. None removes a key. The entry "on" names the
+cluster to which the edit is made; without it, that is three nodes with one link.
 """
 
 import json
@@ -28,6 +29,22 @@ for number, node in enumerate(NODES, 1):
     BASE[f"nodelist.{node}.name"] = node
     BASE[f"nodelist.{node}.nodeid"] = number
     BASE[f"nodelist.{node}.ring0_addr"] = f"10.10.0.{number}"
+
+PAIR = {key: None for key in BASE if key.startswith("nodelist.tres.")}
+# The differences of each cluster from BASE. Its device stays reachable when network 0 is cut.
+CLUSTERS = {
+    None: {},
+    "two-links": {f"nodelist.{n}.ring1_addr": f"10.10.1.{k}" for k, n in enumerate(NODES, 1)},
+    "two-node": {**PAIR, "quorum.two_node": 1},
+    "tie-breaker": {**PAIR, "quorum.auto_tie_breaker": 1},
+    "device": {
+        **PAIR,
+        "quorum.device.model": "net",
+        "quorum.device.votes": 1,
+        "quorum.device.net.host": "10.10.1.100",
+        "quorum.device.net.algorithm": "ffsplit",
+    },
+}
 
 # The sections "resources" and "pload" act on the machine itself, and so does the move to a cgroup.
 SECTIONS = ["totem", "totem.interface", "quorum", "logging", "uidgid", "system"]
@@ -127,8 +144,79 @@ def edits_of_nodes():
     yield {"nodelist.dos.ring0_addr": "dos"}
 
 
+def edits_of_votes():
+    for votes in (2, 4):
+        yield {"quorum.expected_votes": votes}
+    yield {"nodelist.uno.quorum_votes": 3}
+    yield {f"nodelist.{node}.quorum_votes": 2 for node in NODES}
+    yield {"quorum.auto_tie_breaker": 1, "quorum.wait_for_all": 1}
+    for cluster in ("two-node", "tie-breaker", "device"):
+        yield {"on": cluster, "quorum.expected_votes": 4}
+        yield {"on": cluster, "quorum.wait_for_all": 0}
+        for votes in (0, 2):
+            yield {"on": cluster, "nodelist.uno.quorum_votes": votes}
+    yield {"on": "two-node", "quorum.auto_tie_breaker": 1}
+    for winner in ("highest", "lowest", 2, 7, "2,1", "dos"):
+        yield {"on": "tie-breaker", "quorum.auto_tie_breaker_node": winner}
+    yield {"on": "tie-breaker", "quorum.auto_tie_breaker": None, "quorum.two_node": 1}
+
+
+def edits_of_device():
+    values = {
+        "model": ["disk", "nett", None],
+        "votes": [0, 2, None],
+        "timeout": [10, 8000, 20000],
+        "sync_timeout": [30, 20000],
+        "net.host": ["10.10.0.99", "10.10.0.1", "dos", "missing", None],
+        "net.port": [0, 5404],
+        "net.algorithm": ["lms", "2nodelms", "fsplit", "test"],
+        "net.tie_breaker": ["highest", 2, 7, "dos"],
+        "net.tls": ["off", "required", "maybe"],
+        "net.connect_timeout": [5, 5000],
+        "net.force_ip_version": [4, 6],
+        "net.keep_active_partition_tie_breaker": ["off", "never"],
+        "heuristics.mode": ["on", "sometimes"],
+    }
+    for name, choices in values.items():
+        for value in choices:
+            yield {"on": "device", f"quorum.device.{name}": value}
+    for program in ("/bin/true", "true", "/missing"):
+        heuristics = "quorum.device.heuristics"
+        yield {"on": "device", f"{heuristics}.mode": "on", f"{heuristics}.exec_check": program}
+    yield {"on": "device", "totem.cluster_name": "other"}
+
+
+def edits_of_ping_timers():
+    interval, timeout = (f"totem.interface.knet_ping_{name}" for name in ("interval", "timeout"))
+    for timers in ((200, 500), (1000, 2000), (1000, 5000), (1000, 7000), (1000, 10000), (5000, 20000)):
+        yield {"on": "two-links", interval: timers[0], timeout: timers[1]}
+    yield {"on": "two-links", timeout: 30000}
+    yield {"on": "two-links", interval: 1000, timeout: 5000, "totem.token": 1000}
+    for count in (1, 5):
+        yield {"on": "two-links", "totem.interface.knet_pong_count": count}
+    for mode in ("active", "rr"):
+        yield {"on": "two-links", "totem.link_mode": mode, interval: 1000, timeout: 10000}
+
+
 def all_edits():
-    return list(edits_of_keys()) + list(edits_of_nodes())
+    kinds = [edits_of_keys, edits_of_nodes, edits_of_votes, edits_of_device, edits_of_ping_timers]
+    return [edit for kind in kinds for edit in kind()]
+
+
+def undone(edit):
+    """Returns the edit that leaves the same cluster as it is."""
+    return {"on": edit.get("on")}
+
+
+def keys(edit):
+    """Returns the keys of the file after an edit."""
+    file = {**BASE, **CLUSTERS[edit.get("on")], **edit}
+    return {key: value for key, value in file.items() if key != "on" and value is not None}
+
+
+def nodes(edit):
+    """Returns the nodes of the cluster to which an edit is made."""
+    return [node for node in NODES if f"nodelist.{node}.nodeid" in keys(undone(edit))]
 
 
 def title(edit):
@@ -144,7 +232,7 @@ def parse(text):
 def render(edit):
     """Returns the lab's file with an edit."""
     tree = {}
-    for path, value in {**BASE, **edit}.items():
+    for path, value in keys(edit).items():
         *sections, name = path.split(".")
         section = tree
         for part in sections:
@@ -159,5 +247,5 @@ def lines(section, indent):
             yield f"{indent}{'node' if name in NODES else name} {{\n"
             yield from lines(value, indent + "  ")
             yield f"{indent}}}\n"
-        elif value is not None:
+        else:
             yield f"{indent}{name}: {value}\n"
