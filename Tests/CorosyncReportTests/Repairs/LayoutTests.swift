@@ -139,6 +139,21 @@ struct LayoutTests {
     }
   }
 
+  @Test(arguments: [
+    ("totem", "keyfile: '/etc/corosync/authkey'", Diagnostic.Severity.error),
+    ("totem", "keyfile: /etc/corosync/authkey # shared", .error),
+    ("totem", "keyfile: /etc/corosync/authkey;", .error),
+    ("system", "state_dir: /var/lib/corosync;", .error),
+    ("logging", "to_logfile: yes\n  logfile: \"/var/log/corosync.log\"", .error),
+    ("logging", "to_logfile: yes\n  logfile: /var/log/corosync.log;", .warning),
+    ("logging", "to_logfile: no\n  logfile: \"/var/log/corosync.log\"", .warning),
+  ]) func `a misread path is an error if corosync can't open it`(
+    section: String, lines: String, severity: Diagnostic.Severity
+  ) {
+    let found = RuleSet.standard.check(configuration(goodFile + "\(section) {\n  \(lines)\n}\n"))
+    #expect(found.map(\.severity).min() == severity, "\(found.map(\.message))")
+  }
+
   /// corosync accepts these values, so they may be intended.
   @Test(arguments: [
     "example # first", "\"example\"", "example;", "example token: 5000", "ex\u{200B}ample",
