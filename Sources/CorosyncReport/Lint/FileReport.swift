@@ -32,7 +32,7 @@ public struct FileReport: Sendable {
   /// True if the file is a template, so that only its fixed text was checked.
   public let isTemplate: Bool
 
-  /// The tags of a template that keep rules from being applied.
+  /// What keeps rules from being applied: the tags of a template, or an unreadable base.
   package let uncheckedParts: [TemplateCheck.UncheckedPart]
 
   /// True if the file had a former version to be compared with.
@@ -48,7 +48,7 @@ public struct FileReport: Sendable {
   /// `even-votes-without-tie-breaker` counts only if ``LintOptions/selected`` names it.
   public var hasPassed: Bool { failure == nil && !findings.contains(where: failsCheck) }
 
-  private func failsCheck(_ finding: LintFinding) -> Bool {
+  func failsCheck(_ finding: LintFinding) -> Bool {
     // The more severe one of two severities sorts first.
     finding.severity <= failsOn && !toleratedRules.contains(finding.rule)
   }

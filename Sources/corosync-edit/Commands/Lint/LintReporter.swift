@@ -61,7 +61,7 @@ struct LintReporter {
       try console.output(
         json: SarifLog(shortened + unsearched, version: CorosyncEditCommand.release))
     case .gitlab: try console.output(json: findings.map { GitLabIssue($0) })
-    case .junit: console.output(bytes: Array(JUnitReport(shortened + unsearched).text.utf8))
+    case .junit: console.output(bytes: Array(JUnitReport(result).text.utf8))
     case .github: printGitHub(shortened + unsearched)
     }
     for (report, shown) in zip(all, shortened) where report.count > shown.findings.count {
