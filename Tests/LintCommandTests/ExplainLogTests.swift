@@ -26,6 +26,16 @@ struct ExplainLogTests {
     }
   }
 
+  @Test(arguments: ["gzip", "iconv -t UTF-16"])
+  func `input that is not text gets one message`(converter: String) throws {
+    let line = "Mar 05 03:14:15 uno pmxcfs[90]: [status] notice: node lost quorum"
+    let program = try CommandProcess.path(ofProduct: "corosync-edit")
+    let result = try CommandProcess.run(
+      ["sh", "-c", "echo \"$1\" | \(converter) | \"$0\" explain -", program, line])
+    #expect(result.status == 2 && result.output.isEmpty)
+    #expect(result.errors.contains("the input is not UTF-8 text"))
+  }
+
   @Test func aLogIsToldOnceAndWorstFirst() throws {
     let text = """
       Nov 21 04:05:06 uno corosync[12]:   [KNET  ] link: host: 2 link: 0 is down

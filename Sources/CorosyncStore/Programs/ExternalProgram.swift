@@ -64,6 +64,9 @@ package struct ExternalProgram: Sendable {
   /// The size limit of the standard output, in bytes; memory is taken only as the output arrives.
   package var outputLimit = 1 << 20
 
+  /// Gets the standard output piece by piece, in place of ``Result/output``, and without a limit.
+  package var outputReader: (@Sendable ([UInt8]) -> Void)?
+
   /// The environment variables that the program gets besides those of this process.
   package var variables: [String: String] = [:]
 
@@ -130,6 +133,10 @@ package struct ExternalProgram: Sendable {
   private func collect(_ output: SubprocessOutputSequence) async throws -> [UInt8] {
     var bytes: [UInt8] = []
     for try await part in output {
+      if let outputReader {
+        outputReader(part.withUnsafeBytes { Array($0) })
+        continue
+      }
       guard part.count <= outputLimit - bytes.count else { throw TooMuchOutput(limit: outputLimit) }
       part.withUnsafeBytes { bytes.append(contentsOf: $0) }
     }

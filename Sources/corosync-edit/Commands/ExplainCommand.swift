@@ -75,6 +75,13 @@ struct ExplainCommand: CommandWithOutputOptions {
     var log = LogSummary()
     try InputReader.readPieces { log.read($0) }
     log.finish()
+    guard log.isText else {
+      throw CommandError(
+        .files, "the input is not UTF-8 text",
+        hints: [
+          "unpack a compressed log first, or convert it with iconv; read a journal file with journalctl"
+        ])
+    }
     let entries = log.entries
     try console.print(entries, Self.blocks(entries.map(\.lines)))
     if entries.isEmpty {

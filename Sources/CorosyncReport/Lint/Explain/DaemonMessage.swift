@@ -48,7 +48,8 @@ public struct DaemonMessage: Sendable, Hashable {
   /// A whole message is a better match than one that is cut off. Among these, the best one matches
   /// the most fixed text, not counting `*`.
   public static func find(_ line: String) -> [DaemonMessage] {
-    LogMessageFinder.standard.messages(in: LogLine(Array(line.utf8.prefix(LogLine.limit))))
+    let lines = LogLine.all(inLine: Array(line.utf8.prefix(LogLine.limit)))
+    return lines.reversed().flatMap(LogMessageFinder.standard.messages).uniqued(on: \.cause)
   }
 
   /// The advice for a message of corosync that reports a fault; nil for all other texts.

@@ -28,7 +28,10 @@ public struct LogSummary: Sendable {
   }
 
   /// The number of lines that were read.
-  public private(set) var lineCount = 0
+  public var lineCount: Int { splitter.lineCount }
+
+  /// False for input with more runs of NUL bytes than lines of a log, as in UTF-16 or an archive.
+  package var isText: Bool { splitter.gapCount <= recognizedCount }
 
   // A start of corosync or pmxcfs always logs some warnings until the node has quorum. These are
   // counted apart. All three tables are by the number of the cause.
@@ -42,8 +45,10 @@ public struct LogSummary: Sendable {
   /// The usual messages of a start that has not reached quorum yet; nil if none is in progress.
   private var ofStartInProgress: [Int: Entry]?
 
-  /// The start of a line whose end has not arrived yet.
-  private var pending: [UInt8] = []
+  private var splitter = LogLineSplitter()
+
+  /// The number of lines with a time, a program or a known message.
+  private var recognizedCount = 0
 
   /// Creates an empty summary.
   public init() {}
@@ -75,34 +80,27 @@ public struct LogSummary: Sendable {
 
   /// Reads the next piece of the log.
   public mutating func read(_ bytes: ArraySlice<UInt8>) {
-    var rest = bytes
-    while let end = rest.firstIndex(of: .lineFeed) {
-      add(rest[..<end])
-      endLine()
-      rest = rest[(end + 1)...]
-    }
-    add(rest)
+    var splitter = self.splitter
+    splitter.read(bytes) { line, number in add(line, number: number) }
+    self.splitter = splitter
   }
 
   /// Ends the log; its last line need not end in a newline.
   public mutating func finish() {
-    if !pending.isEmpty { endLine() }
+    var splitter = self.splitter
+    splitter.finish { line, number in add(line, number: number) }
+    self.splitter = splitter
   }
 
-  private mutating func add(_ bytes: ArraySlice<UInt8>) {
-    pending += bytes.prefix(LogLine.limit - pending.count)
-  }
-
-  private mutating func endLine() {
-    let line = LogLine(pending)
-    pending.removeAll(keepingCapacity: true)
-    lineCount += 1
-    guard let message = LogMessageFinder.standard.message(inLog: line) else { return }
-    let time = line.time.map { String(decoding: $0, as: UTF8.self) }
-    let text = String(decoding: line.message, as: UTF8.self)
-    let entry = Entry(
-      message: message, text: text, line: lineCount, count: 1, first: time, last: time)
-    record(entry)
+  private mutating func add(_ bytes: [UInt8], number: Int) {
+    for line in LogLine.all(inLine: bytes) {
+      let message = LogMessageFinder.standard.message(inLog: line)
+      if message != nil || line.time != nil || !line.programs.isEmpty { recognizedCount += 1 }
+      guard let message else { continue }
+      let time = line.time.map { String(decoding: $0.text, as: UTF8.self) }
+      let text = String(decoding: line.message, as: UTF8.self)
+      record(Entry(message: message, text: text, line: number, count: 1, first: time, last: time))
+    }
   }
 
   /// Counts a line, either as a usual message of the start in progress or as a finding.

@@ -111,7 +111,7 @@ extension IncidentTimeline.Entry {
   var pair: Set<UInt32> { Set([node] + event.nodes) }
 
   /// The time at which the event was over; only a pause has a duration.
-  var end: Double { kind == .pause ? time + event.amount : time }
+  var end: Double { event.end }
 }
 
 extension [IncidentTimeline.Entry] {

@@ -26,6 +26,9 @@ extension IncidentAnalyzer {
       return found(.shutdown, shutdown, "\(name(node)) was shut down or rebooted cleanly")
     }
     if let stop = first(.stop, .peerStop), stop.time <= start {
+      if stop.isInferred, let departure = departureWithoutLog(of: node, at: stop.time) {
+        return departure
+      }
       return exitAfterJoin(of: node, at: stop.time)
         ?? found(.stop, stop, text(ofStop: stop, on: node))
     }
@@ -90,6 +93,15 @@ extension IncidentAnalyzer {
       .silence, on: node, at: time,
       "corosync on \(name(node)) exited as soon as it had joined, and its log was not read; "
         + "possible causes: an older corosync.conf, or a stop")
+  }
+
+  /// Returns the origin if a node has left, and has failed to read the log that says why.
+  private func departureWithoutLog(of node: UInt32, at time: Double) -> Beginning? {
+    guard unread.contains(node) else { return nil }
+    return Beginning(
+      .silence, on: node, at: time,
+      "\(name(node)) left the cluster, and its log could not be read; possible causes: a stop, a "
+        + "shutdown, or an exit of corosync")
   }
 
   private func text(ofPause pause: Entry, among causes: [Entry]) -> String {
@@ -196,7 +208,8 @@ extension IncidentAnalyzer {
     // Only a node that says goodbye leaves without a lost token.
     let isTokenLost = signs.contains { $0.kind == .tokenLost }
     if departure?.event.nodes == [node], !isTokenLost {
-      return Beginning(.stop, on: node, at: start, "corosync on \(name(node)) was stopped")
+      return departureWithoutLog(of: node, at: start)
+        ?? Beginning(.stop, on: node, at: start, "corosync on \(name(node)) was stopped")
     }
     if idle.contains(node) {
       return Beginning(

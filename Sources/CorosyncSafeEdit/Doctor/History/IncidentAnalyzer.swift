@@ -40,6 +40,9 @@ struct IncidentAnalyzer {
   let asked: Set<UInt32>
   let idle: Set<UInt32>
 
+  /// The nodes that could not read their logs in full.
+  let unread: Set<UInt32>
+
   /// True if all nodes have the same number of votes.
   let haveEqualVotes: Bool
 
@@ -56,13 +59,14 @@ struct IncidentAnalyzer {
 
   init(
     signs: [Entry], entries: [Entry], names: [UInt32: String], asked: Set<UInt32>,
-    idle: Set<UInt32>,
+    idle: Set<UInt32>, unread: Set<UInt32>,
     haveEqualVotes: Bool
   ) {
     self.signs = signs
     self.names = names
     self.asked = asked
     self.idle = idle
+    self.unread = unread
     self.haveEqualVotes = haveEqualVotes
     start = signs.first?.time ?? 0
     let earliestCause = start - Self.leadOfShutdown

@@ -11,6 +11,7 @@ extension IncidentTimeline {
     var logs: [UInt32: [LogEvent]] = [:]
     var names: [UInt32: String] = [:]
     var idle: Set<UInt32> = []
+    var unread: Set<UInt32> = []
     for node in file?.nodes ?? [] {
       if let id = node.id?.value { names[id.rawValue] = node.label }
     }
@@ -30,6 +31,7 @@ extension IncidentTimeline {
       guard let id = nodeID?.rawValue else { continue }
       names[id] = machine.label
       if machine.diagnostics?.watch == nil { idle.insert(id) }
+      if machine.diagnostics?.eventLog.isIncomplete == true { unread.insert(id) }
       guard let own = machine.diagnostics, own.eventLog.hasCorosync else { continue }
       let lead = own.requestTime - (reference ?? own).requestTime
       logs[id] = own.eventLog.events.map { event in
@@ -39,7 +41,8 @@ extension IncidentTimeline {
       }
     }
     let votes = Set((file?.nodes ?? []).map { $0.votes?.value ?? 1 })
-    self.init(logs: logs, names: names, idle: idle, haveEqualVotes: votes.count == 1)
+    self.init(
+      logs: logs, names: names, idle: idle, unread: unread, haveEqualVotes: votes.count == 1)
   }
 }
 
@@ -48,11 +51,11 @@ extension MachineEventLog? {
   func gap(on label: String, since: LocalDateTime) -> String? {
     let name = escaped(label)
     guard let log = self else { return "the logs of \(name) were not read" }
-    if !log.hasCorosync { return "no log of corosync was found on \(name)" }
     if let paths = log.unreadCopies?.map({ escaped($0) }) {
-      return
-        "\(list(paths)) on \(name) could not be unpacked, and \(paths.count == 1 ? "was" : "were") not read"
+      let verb = paths.count == 1 ? "has" : "have"
+      return "\(list(paths)) on \(name) could not be read, or \(verb) no timestamps"
     }
+    if !log.hasCorosync { return "no log of corosync was found on \(name)" }
     if log.isCut { return "\(name) has logged so much that the oldest lines were left out" }
     guard let beginning = log.beginning, beginning > since.seconds else { return nil }
     return "the log of \(name) only begins at \(LocalDateTime(seconds: beginning)): it is new, was "

@@ -5,6 +5,9 @@ struct IncidentTimeline {
     let node: UInt32
     let event: LogEvent
 
+    /// True if no log has the event, which only follows from others.
+    var isInferred = false
+
     var time: Double { event.time }
     var kind: LogEvent.Kind { event.kind }
 
@@ -29,10 +32,11 @@ struct IncidentTimeline {
   ///   - logs: The events of the nodes that were asked.
   ///   - names: The names of all nodes.
   ///   - idle: The nodes that were asked, and whose corosync does not run or is stopped.
+  ///   - unread: The nodes that were asked, and could not read their logs in full.
   ///   - haveEqualVotes: True if all nodes have the same number of votes.
   init(
     logs: [UInt32: [LogEvent]], names: [UInt32: String], idle: Set<UInt32> = [],
-    haveEqualVotes: Bool = true
+    unread: Set<UInt32> = [], haveEqualVotes: Bool = true
   ) {
     let logged = logs.sorted { $0.key < $1.key }
       .flatMap { node, events in
@@ -46,6 +50,7 @@ struct IncidentTimeline {
       Incident(
         IncidentAnalyzer(
           signs: signs, entries: entries, names: names, asked: Set(logs.keys), idle: idle,
+          unread: unread,
           haveEqualVotes: haveEqualVotes))
     }
   }

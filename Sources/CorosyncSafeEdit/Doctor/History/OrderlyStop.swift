@@ -35,12 +35,15 @@ struct OrderlyStop {
     var completed: [Entry] = []
     var lastTokenLoss = -Double.infinity
     var lastLinkLoss: [UInt32: Double] = [:]
-    for entry in entries {
+    for (index, entry) in entries.enumerated() {
       switch entry.kind {
       case .tokenLost: lastTokenLoss = entry.time
       case .linkDown: for node in entry.event.nodes { lastLinkLoss[node] = entry.time }
       case .membersJoined: for node in entry.event.nodes { lastLinkLoss[node] = nil }
       case .membersLeft:
+        // corosync logs that a leave message is missing only after the departure itself.
+        let sameMoment = entries[index...].prefix { $0.time <= entry.time + 1 }
+        if sameMoment.contains(where: { $0.kind == .tokenLost }) { lastTokenLoss = entry.time }
         for node in entry.event.nodes {
           let firstLine = firstLines[node] ?? .infinity
           let isMissingFromOwnLog = firstLine > entry.time + IncidentTimeline.clockTolerance
@@ -48,7 +51,7 @@ struct OrderlyStop {
           let isOrderly = entry.time - lastLoss > timeToNotice
           guard isMissingFromOwnLog, isOrderly else { continue }
           let stop = LogEvent(time: entry.time, kind: .peerStop, nodes: [node])
-          completed.append(Entry(node: entry.node, event: stop))
+          completed.append(Entry(node: entry.node, event: stop, isInferred: true))
         }
       default: break
       }

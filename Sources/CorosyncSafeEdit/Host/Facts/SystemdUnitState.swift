@@ -1,3 +1,4 @@
+import CorosyncReport
 import CorosyncStore
 
 /// The state of a service in systemd.
@@ -55,7 +56,7 @@ package struct SystemdUnitState: Codable, Sendable, Hashable {
   }
 
   /// Returns the errors of the last run from the journal.
-  func loggedErrors() -> [DaemonLogLine] {
+  func loggedErrors() -> [LogLine] {
     guard !run.isEmpty, run.allSatisfy(\.isHexDigit) else { return [] }
     return DaemonLogReader.journalErrors(["_SYSTEMD_INVOCATION_ID=\(run)"])
   }

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 import CorosyncStore
 import SystemPackage
 
@@ -70,9 +71,9 @@ enum CorosyncTestModeRun {
 
   /// Returns the reason why the daemon ended, from its output; nil if there is none.
   static func reason(in output: String) -> String? {
-    let lines = output.split(whereSeparator: \.isNewline).map { DaemonLogLine($0) }
+    let lines = LogLine.all(inLog: Array(output.utf8))
     guard let reason = lines.last(where: { !$0.isExit && !$0.text.isEmpty }) else { return nil }
-    return String(reason.text).replacing("/dev/stdin:", with: "line ")
+    return reason.text.replacing("/dev/stdin:", with: "line ")
   }
 
   /// Returns the content as an open file without a name.

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 import CorosyncStore
 import Glibc
 import SystemPackage
@@ -26,32 +27,35 @@ struct DaemonLogReader {
   }
 
   /// The errors in the log file since the last start of corosync; nil if there is no log file.
-  static func errorsSinceStart(_ settings: LogSettings) -> [DaemonLogLine]? {
+  static func errorsSinceStart(_ settings: LogSettings) -> [LogLine]? {
     guard let path = file(settings) else { return nil }
-    let lines = lines(in: newBytes(path, behind: 0))
+    let lines = LogLine.all(inLog: newBytes(path, behind: 0))
     return lines[(lines.lastIndex(where: \.isStart) ?? 0)...].filter(\.isError)
   }
 
   /// Returns the last warnings and errors since a time; a line without a time is left out.
-  static func warningsAndErrors(since: LocalDateTime, _ settings: LogSettings) -> [DaemonLogLine] {
+  static func warningsAndErrors(since: LocalDateTime, _ settings: LogSettings) -> [LogLine] {
     guard let path = file(settings) else {
       let filter = ["-u", "corosync", "--since", "@\(Int(since.seconds))"]
       return journalLines(from: "warning", atMost: 5000, filter)
     }
     let now = LocalDateTime.now
-    let recent = texts(in: newBytes(path, behind: 0)).reversed().prefix { text in
-      LocalDateTime(startOf: text, now: now).map { $0.seconds >= since.seconds } ?? false
+    var recent: [LogLine] = []
+    for line in LogLine.all(inLog: newBytes(path, behind: 0)).reversed() {
+      guard let time = LocalDateTime(of: line, now: now) else { continue }
+      if time < since { break }
+      if line.isError || line.isWarning { recent.append(line) }
     }
-    return recent.reversed().map { DaemonLogLine($0) }.filter { $0.isError || $0.isWarning }
+    return recent.reversed()
   }
 
   /// Returns the errors without time and tag, those of libknet first; empty if the log can't be
   /// read.
   func faults() -> [String] {
     let errors =
-      file.map { Self.lines(in: Self.newBytes($0.path, behind: $0.start)).filter(\.isError) }
+      file.map { LogLine.all(inLog: Self.newBytes($0.path, behind: $0.start)).filter(\.isError) }
       ?? Self.journalErrors(["-u", "corosync", "--since", "@\(start)"])
-    return (errors.filter(\.isOfLinks) + errors.filter { !$0.isOfLinks }).map { String($0.text) }
+    return (errors.filter(\.isOfLinks) + errors.filter { !$0.isOfLinks }).map(\.text)
   }
 
   private static func newBytes(_ path: FilePath, behind start: Int64) -> [UInt8] {
@@ -66,23 +70,15 @@ struct DaemonLogReader {
   }
 
   /// Returns the last errors in the system journal that match a filter of journalctl(1).
-  static func journalErrors(_ filter: [String]) -> [DaemonLogLine] {
+  static func journalErrors(_ filter: [String]) -> [LogLine] {
     journalLines(from: "err", atMost: 200, filter)
   }
 
   private static func journalLines(from priority: String, atMost count: Int, _ filter: [String])
-    -> [DaemonLogLine]
+    -> [LogLine]
   {
     let journal = ExternalProgram(
       "journalctl", ["-q", "-o", "cat", "-p", priority, "-n", "\(count)"] + filter)
-    return lines(in: journal.successfulRun()?.output ?? [])
-  }
-
-  private static func lines(in bytes: [UInt8]) -> [DaemonLogLine] {
-    texts(in: bytes).map { DaemonLogLine($0) }
-  }
-
-  private static func texts(in bytes: [UInt8]) -> [Substring] {
-    String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
+    return LogLine.all(inLog: journal.successfulRun()?.output ?? [])
   }
 }

@@ -1,3 +1,4 @@
+import CorosyncReport
 import CorosyncStore
 import Glibc
 
@@ -83,16 +84,17 @@ extension LocalDateTime {
   private var dayBefore: LocalDateTime { LocalDateTime(seconds: seconds - 86400) }
   private var dayAfter: LocalDateTime { LocalDateTime(seconds: seconds + 86400) }
 
-  /// Reads the time at the start of a line of a log; nil if it has none.
+  /// Reads the time of a line of a log; nil if it has none.
   ///
-  /// The forms are `1795233906.25`, `2026-11-21T04:05:06.25+01:00` and `Nov 21 04:05:06.25`.
-  init?(startOf line: Substring, now: LocalDateTime) {
-    let words = line.split(separator: " ", maxSplits: 3)
-    guard words.count > 3 else { return nil }
-    if let month = Self.months.firstIndex(of: words[0]), let day = Int32(words[1]) {
-      self.init(month: Int32(month), day: day, time: words[2], now: now)
-    } else {
-      self.init(timestamp: words[0])
+  /// The log is of this machine, and so has its time zone.
+  init?(of line: LogLine, now: LocalDateTime) {
+    switch line.time?.value {
+    case .secondsSince1970(let seconds): self.init(seconds: seconds)
+    case .local(nil, let month, let day, let time):
+      self.init(month: Int32(month - 1), day: Int32(clamping: day), time: time[...], now: now)
+    case .local(let year?, let month, let day, let time):
+      self.init(year: year, month: month, day: day, time: time[...])
+    case nil: return nil
     }
   }
 
@@ -107,22 +109,6 @@ extension LocalDateTime {
     parts.tm_mday = day
     self.init(day: parts, time: time)
   }
-
-  /// Reads the seconds since 1970, or a date and time of ISO 8601.
-  private init?(timestamp word: Substring) {
-    if let first = word.first, first.isNumber, let seconds = Double(word) {
-      self.init(seconds: seconds)
-    } else {
-      // The offset from UTC is ignored: the log is of this machine, and so has its time zone.
-      let length = "2026-11-21T04:05:06".count
-      let wholeSeconds = word.prefix(length)
-      let fraction = word.dropFirst(length).prefix { $0 == "." || $0.isNumber }
-      self.init(date: wholeSeconds + fraction)
-    }
-  }
-
-  private static let months = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec"
-    .split(separator: " ")
 
   /// Returns the seconds of `90s`, `-5m` or `2 hours ago`.
   private static func duration(_ text: String) -> Double? {
@@ -140,15 +126,20 @@ extension LocalDateTime {
   private init?(date text: Substring) {
     let dateLength = "2026-11-21".count
     let fields = text.prefix(dateLength).split(separator: "-")
-    let numbers = fields.compactMap { UInt16($0) }.map { Int32($0) }
-    guard numbers.count == 3, numbers[0] >= 1970, (1...12).contains(numbers[1]) else { return nil }
-    var day = tm()
-    day.tm_year = numbers[0] - 1900
-    day.tm_mon = numbers[1] - 1
-    day.tm_mday = numbers[2]
+    let numbers = fields.compactMap { Int($0) }
+    guard numbers.count == 3 else { return nil }
     // A blank or a "T" stands between the date and the time.
-    let hasTime = text.count > dateLength
-    self.init(day: day, time: hasTime ? text.dropFirst(dateLength + 1) : "0:0")
+    let time = text.count > dateLength ? text.dropFirst(dateLength + 1) : "0:0"
+    self.init(year: numbers[0], month: numbers[1], day: numbers[2], time: time)
+  }
+
+  private init?(year: Int, month: Int, day: Int, time: Substring) {
+    guard (1970...9999).contains(year), (1...12).contains(month) else { return nil }
+    var date = tm()
+    date.tm_year = Int32(year - 1900)
+    date.tm_mon = Int32(month - 1)
+    date.tm_mday = Int32(clamping: day)
+    self.init(day: date, time: time)
   }
 
   /// Reads `04:05` or `04:05:06.25` as a time of a day.

@@ -1,3 +1,4 @@
+import CorosyncReport
 import Glibc
 
 /// An event in the logs of a machine that can be the cause or a result of trouble in the cluster.
@@ -60,6 +61,7 @@ extension LogEvent {
   /// Two texts that the lines of an event have: one of the message, and one that shows its origin.
   private typealias Sign = (text: String, program: String, kind: Kind)
 
+  static let retransmitText = "Retransmit List: "
   private static let killText = "Killed by node "
   private static let olderFileText = "Received config version ("
 
@@ -70,12 +72,15 @@ extension LogEvent {
   /// The node that has told corosync to exit, as `pvecm delnode` does; nil for other events.
   var killer: UInt32? { kind == .crash ? nodes.first : nil }
 
+  /// The time at which the event is over, and is logged.
+  var end: Double { kind == .pause ? time + amount : time }
+
   /// The first sign that fits a line counts.
   private static let signs: [Sign] =
     otherSigns + NICLogLine.carrierLossTexts.map { ($0, "kernel", .cardDown) }
 
   private static let otherSigns: [Sign] = [
-    ("Retransmit List: ", "TOTEM", .retransmits),
+    (retransmitText, "TOTEM", .retransmits),
     (" is down", "link: host: ", .linkDown),
     (" is up", "rx: host: ", .linkUp),
     (mtuResetText, " joined", .linkUp),
@@ -120,9 +125,10 @@ extension LogEvent {
   static var texts: [String] { signs.map(\.text) }
 
   /// Reads the event in a line of a log; nil if it has none, or no time.
-  init?(line: String, now: LocalDateTime) {
+  init?(_ logged: LogLine, now: LocalDateTime) {
+    let line = String(decoding: logged.bytes, as: UTF8.self)
     guard let sign = Self.signs.first(where: { line.has($0.text) && line.has($0.program) }),
-      let time = LocalDateTime(startOf: line[...], now: now)
+      let time = LocalDateTime(of: logged, now: now)
     else { return nil }
     self.init(time: time.seconds, kind: sign.kind)
     switch kind {

@@ -1,27 +1,25 @@
 import CorosyncConf
+import CorosyncReport
 import CorosyncStore
 import Glibc
+import Synchronization
 import SystemPackage
 
 /// The lines of one log of this machine that may have a ``LogEvent``.
 struct LogExcerpt {
-  /// The highest number of lines; the newest are kept.
-  static let lineLimit = 50_000
-
-  /// Nil if reading has failed.
-  let lines: [String]?
+  var lines = CountedLogLines()
 
   /// The time to which the log reaches back, in seconds since 1970.
   let beginning: Double
 
-  /// The paths of the rotated copies that could not be unpacked.
+  /// False if the journal, or the file that is being written, could not be read.
+  var isRead = true
+
+  /// The names of all parts that could not be read, such as the paths of rotated copies.
   var unreadCopies: [String] = []
 
   /// The programs that unpack a rotated copy, by its extension.
   private static let decompressors = ["xz": "xz", "zst": "zstd", "bz2": "bzip2", "lz4": "lz4"]
-
-  /// The start of the line that stands for a file which could not be read; its path follows.
-  private static let unreadMark = "corosync-edit:unread "
 
   private static let programs = [
     "corosync", "kernel", "systemd", "systemd-logind", "pmxcfs", "watchdog-mux", "sbd",
@@ -33,12 +31,15 @@ struct LogExcerpt {
   /// corosync's last lines before `since` are included, because they show if it was running then.
   static func journal(since: LocalDateTime) -> LogExcerpt? {
     let journalctl: ShellCommand = "journalctl -q -o short-unix"
-    guard let beginning = firstTime(of: journalctl) else { return nil }
+    guard let beginning = firstTime(among: firstLines(of: journalctl)) else { return nil }
     let time = "@\(Int(since.seconds))"
-    let earlier = lines(of: "\(journalctl) --until \(time) -r -n 200 -t corosync")
-    let recent = lines(
-      of: journalctl.appending(["--since", time] + programs.flatMap { ["-t", $0] }))
-    return LogExcerpt(lines: recent.map { (earlier ?? []).reversed() + $0 }, beginning: beginning)
+    var excerpt = LogExcerpt(beginning: beginning)
+    // Nothing depends on the earlier lines being complete.
+    _ = excerpt.read("\(journalctl) --until \(time) -r -n 200 -t corosync | tac")
+    excerpt.isRead = excerpt.read(
+      journalctl.appending(["--since", time] + programs.flatMap { ["-t", $0] }))
+    if !excerpt.isRead { excerpt.unreadCopies = ["the journal"] }
+    return excerpt
   }
 
   /// Reads a log file and the rotated copies that were written since a time; nil if there is none.
@@ -48,29 +49,58 @@ struct LogExcerpt {
     let all = copies(of: path)
     guard let oldest = all.first else { return nil }
     let recentCount = all.count { $0.lastWrite + 1 >= since.seconds }
-    let paths = all.suffix(recentCount + earlierCopies).map(\.path)
-    let lines = paths.isEmpty ? [] : lines(of: printing(paths))
-    let unread = lines?.compactMap { line in
-      line.firstRange(of: unreadMark).map { String(line[$0.upperBound...]) }
+    let beginning = firstTime(among: firstLines(of: printing(oldest.path)))
+    var excerpt = LogExcerpt(beginning: beginning ?? oldest.lastWrite)
+    for copy in all.suffix(recentCount + earlierCopies) where !excerpt.read(file: copy.path) {
+      excerpt.unreadCopies.append(copy.path)
     }
-    return LogExcerpt(
-      lines: lines, beginning: firstTime(of: printing([oldest.path])) ?? oldest.lastWrite,
-      unreadCopies: unread ?? [])
+    excerpt.isRead = !excerpt.unreadCopies.contains(path.string)
+    return excerpt
   }
 
-  /// Returns the command that prints the text of files, and the ``unreadMark`` for each that fails.
-  private static func printing(_ paths: [String]) -> ShellCommand {
+  /// Adds the lines of a file; returns false if that fails, or if the file has no timestamps.
+  private mutating func read(file path: String) -> Bool {
+    let earlierTotal = lines.total
+    guard read(Self.printing(path)) else { return false }
+    if lines.total > earlierTotal, let last = lines.lines.last,
+      Self.firstTime(among: LogLine.all(inLine: last.bytes)) != nil
+    {
+      return true
+    }
+    // A file without events and one that is not text differ only in their other lines.
+    let first = Self.firstLines(of: Self.printing(path))
+    return first.isEmpty || Self.firstTime(among: first) != nil
+  }
+
+  /// Adds the lines in the output of a command that may have an event; returns false if it fails.
+  private mutating func read(_ command: ShellCommand) -> Bool {
+    let texts = LogEvent.texts + [QuorumSinceBoot.text]
+    let search = ShellCommand(words: ["grep", "-aF"] + texts.flatMap { ["-e", $0] })
+    // A pipeline has only the status of its last command.
+    var program = Self.shell("{ { \(command); } 2>/dev/null || echo failed >&2; } | \(search)")
+    let state = Mutex((splitter: LogLineSplitter(), lines: lines))
+    program.outputReader = { piece in
+      state.withLock { state in
+        var splitter = state.splitter
+        splitter.read(piece[...]) { line, _ in state.lines.add(line) }
+        state.splitter = splitter
+      }
+    }
+    let result = try? program.run()
+    lines = state.withLock { $0.lines }
+    // grep(1) exits with 1 if it finds nothing.
+    return result.map { $0.status <= 1 && $0.errors.isEmpty } ?? false
+  }
+
+  /// Returns the command that prints the text of a file.
+  private static func printing(_ path: String) -> ShellCommand {
     // gzip passes a file through that is not compressed.
     let usualReader = isInstalled("gzip") ? ["gzip", "-cdf"] : ["cat"]
-    let commands = paths.reduce(ShellCommand(words: [])) { earlier, path in
-      let decompressor = FilePath(path).extension.flatMap { decompressors[$0] }
-      let reader = decompressor.map { [$0, "-cd"] } ?? usualReader
-      return "\(earlier) \(reader) <\(path) || echo \(unreadMark + path);"
-    }
-    return "{\(commands) }"
+    let decompressor = FilePath(path).extension.flatMap { decompressors[$0] }
+    return "\(decompressor.map { [$0, "-cd"] } ?? usualReader) <\(path)"
   }
 
-  /// Returns a log file and its rotated copies, if they are readable, the oldest first.
+  /// Returns a log file and its rotated copies, the oldest first.
   private static func copies(of path: FilePath) -> [(path: String, lastWrite: Double)] {
     let folder = path.removingLastComponent()
     let names = (try? LocalFileSystem().names(in: folder)) ?? []
@@ -78,29 +108,23 @@ struct LogExcerpt {
       let file = folder.appending(name).string
       var status = stat()
       guard file.hasPrefix(path.string), stat(file, &status) == 0,
-        status.st_mode & S_IFMT == S_IFREG, access(file, R_OK) == 0
+        status.st_mode & S_IFMT == S_IFREG
       else { return nil }
       return (file, Double(status.st_mtim.tv_sec) + Double(status.st_mtim.tv_nsec) / 1e9)
     }.sorted { $0.lastWrite < $1.lastWrite }
   }
 
-  private static func firstTime(of command: ShellCommand) -> Double? {
-    let lines = output(of: "\(command) 2>/dev/null | head -n 5 | cut -b -300") ?? []
-    return lines.compactMap { LocalDateTime(startOf: $0[...], now: .now) }.first?.seconds
+  /// Returns the first lines that a command prints, after any number of NUL bytes.
+  private static func firstLines(of command: ShellCommand) -> [LogLine] {
+    let start = shell("\(command) 2>/dev/null | tr -s '\\0' | head -c 2048").successfulRun()
+    return LogLine.all(inLog: start?.output ?? [])
   }
 
-  /// Returns the last lines in the output of a command that may have an event; nil if it fails.
-  private static func lines(of command: ShellCommand) -> [String]? {
-    let texts = LogEvent.texts + [QuorumSinceBoot.text, unreadMark]
-    let search = ShellCommand(words: ["grep", "-aF"] + texts.flatMap { ["-e", $0] })
-    return output(
-      of: "\(command) 2>/dev/null | \(search) | cut -b -300 | tail -n \(lineLimit)")
+  private static func firstTime(among lines: [LogLine]) -> Double? {
+    lines.lazy.compactMap { LocalDateTime(of: $0, now: .now) }.first?.seconds
   }
 
-  private static func output(of script: ShellCommand) -> [String]? {
-    var program = ExternalProgram("sh", ["-c", script.description], limit: 30)
-    program.outputLimit = 301 * lineLimit
-    return program.successfulRun()?.output.split(separator: 0x0A)
-      .map { String(decoding: $0, as: UTF8.self) }
+  private static func shell(_ script: ShellCommand) -> ExternalProgram {
+    ExternalProgram("sh", ["-c", script.description], limit: 30)
   }
 }

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 import CorosyncStore
 import SystemPackage
 
@@ -16,8 +17,11 @@ struct MachineEventLog: Codable, Sendable, Hashable {
   /// The time to which corosync's log reaches back, in seconds since 1970; nil if it is unknown.
   var beginning: Double?
 
-  /// The paths of the rotated copies that could not be unpacked; nil if there are none.
+  /// The logs and rotated copies that could not be read; nil if there are none.
   var unreadCopies: [String]?
+
+  /// True if lines may be missing because a log could not be read, or not in full.
+  var isIncomplete: Bool { !hasCorosync || isCut || unreadCopies != nil }
 }
 
 extension MachineEventLog {
@@ -34,57 +38,55 @@ extension MachineEventLog {
     let journal = LogExcerpt.journal(since: since)
     // Without a journal, all of the time is before its beginning.
     let journalStart = journal?.beginning ?? .infinity
-    var systemLogs = [journal].compactMap(\.self)
-    var earlierLines: [String] = []
-    var unreadCopies: [String] = []
+    let now = LocalDateTime.now
+    var syslog: [LogExcerpt] = []
+    var pacemaker: LogExcerpt?
     if journalStart > since.seconds {
-      let syslog = syslogFiles.compactMap { LogExcerpt.file($0, since: since) }
-      let pacemaker = LogExcerpt.file(pacemakerFile, since: since)
-      systemLogs += syslog
-      unreadCopies = syslog.flatMap(\.unreadCopies) + (pacemaker?.unreadCopies ?? [])
-      // Where both files of syslog exist, they have the same lines.
-      let lines = syslog.compactMap(\.lines).first { !$0.isEmpty } ?? []
-      earlierLines = (lines + (pacemaker?.lines ?? [])).filter { line in
-        guard let time = LocalDateTime(startOf: line[...], now: .now)?.seconds else { return false }
-        // The files may have only whole seconds.
-        return time < journalStart.rounded(.down)
-      }
+      syslog = syslogFiles.compactMap { LogExcerpt.file($0, since: since) }
+      pacemaker = LogExcerpt.file(pacemakerFile, since: since)
+    }
+    // Where both files of syslog exist, they have the same lines.
+    let earlierLogs = [syslog.first { $0.lines.total > 0 }, pacemaker].compactMap(\.self)
+    let earlier = earlierLogs.flatMap { $0.lines.events(now: now) }.filter { event, _ in
+      // The files may have only whole seconds.
+      event.end < journalStart.rounded(.down)
     }
     let file = settings.flatMap(DaemonLogReader.file).flatMap { path in
       LogExcerpt.file(path, since: since, earlierCopies: 1)
     }
     var log = MachineEventLog(
-      system: earlierLines + (journal?.lines ?? []), file: file?.lines ?? [], since: since,
-      now: .now)
+      system: earlier + (journal?.lines.events(now: now) ?? []),
+      file: file?.lines.events(now: now).map(\.event) ?? [], since: since)
+
     let usesSyslog = !["no", "off"].contains(settings?.toSyslog?.value)
-    let corosyncLogs = [file].compactMap(\.self) + (usesSyslog ? systemLogs : [])
-    log.hasCorosync = !corosyncLogs.isEmpty && corosyncLogs.allSatisfy { $0.lines != nil }
-    log.beginning = corosyncLogs.map(\.beginning).min()
-    unreadCopies += file?.unreadCopies ?? []
+    let corosyncLogs = ([file] + (usesSyslog ? [journal] + syslog : [])).compactMap(\.self)
+    let readLogs = corosyncLogs.filter(\.isRead)
+    log.hasCorosync = !readLogs.isEmpty
+    log.beginning = readLogs.map(\.beginning).min()
+    let allLogs = [journal, pacemaker, file].compactMap(\.self) + syslog
+    let unreadCopies = allLogs.flatMap(\.unreadCopies)
     log.unreadCopies = unreadCopies.isEmpty ? nil : unreadCopies
+    if allLogs.contains(where: \.lines.isCut) { log.isCut = true }
     // The machine has booted when process 1 started.
     let boot = ProcessStatus(of: 1).map { $0.startTime / .seconds(1) }
     if let boot, boot > since.seconds { log.add([LogEvent(time: boot, kind: .boot)]) }
     return log
   }
 
-  /// Reads the lines of the system's log and those of corosync's own file.
-  init(system: [String], file: [String], since: LocalDateTime, now: LocalDateTime) {
-    func events(in lines: [String]) -> [LogEvent] {
-      lines.compactMap { LogEvent(line: $0, now: now) }
-    }
+  /// Merges the events of the system's log and those of corosync's own file.
+  init(system: [CountedLogLines.Event], file: [LogEvent], since: LocalDateTime) {
     // corosync may write each line to both logs, so its file counts only outside of the time for
     // which the system's log has its lines.
-    let timesInSystemLog = events(in: system.filter { $0.contains(" corosync[") }).map(\.time)
-    var ofFile = events(in: file)
+    let timesInSystemLog = system.filter(\.isOfCorosync).map(\.event.time)
+    var ofFile = file
     if let first = timesInSystemLog.min(), let last = timesInSystemLog.max() {
       // The two logs may differ by a second in the time of a line.
       ofFile = ofFile.filter { $0.time < first - 1 || $0.time > last + 1 }
     }
-    self.init(isCut: max(system.count, file.count) >= LogExcerpt.lineLimit)
-    let all = Self.markingUncleanRestarts(in: events(in: system) + ofFile)
-    // A pause counts if it ends after `since`; its amount is its length.
-    add(all.filter { $0.time + $0.amount >= since.seconds })
+    self.init()
+    let all = Self.markingUncleanRestarts(in: system.map(\.event) + ofFile)
+    // A time may have only whole seconds.
+    add(all.filter { $0.end + 1 >= since.seconds })
   }
 
   /// Adds events; the retransmits of a few seconds become one event.

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 import SystemPackage
 
 /// What the logs of this machine say about quorum since its last boot.
@@ -21,19 +22,20 @@ enum QuorumSinceBoot {
   static func verdict(of logs: [LogExcerpt], _ boot: LocalDateTime, now: LocalDateTime) -> Bool? {
     var isRuledOut = false
     for log in logs {
-      let lines = (log.lines ?? []).filter { line in
+      let lines = log.lines.lines.lazy.flatMap { LogLine.all(inLine: $0.bytes) }.filter { line in
         // A line may have only whole seconds, or no time at all.
-        let time = LocalDateTime(startOf: line[...], now: now)?.seconds ?? .infinity
+        let time = LocalDateTime(of: line, now: now)?.seconds ?? .infinity
         return time >= boot.seconds.rounded(.down)
       }
-      if lines.contains(where: { $0.contains(text) }) { return true }
+      var showsQuorumService = false
+      for line in lines {
+        if line.text.contains(text) { return true }
+        // This event has the same subsystem and priority as the line about quorum.
+        if LogEvent(line, now: now)?.kind == .membersJoined { showsQuorumService = true }
+      }
       let isComplete =
         log.beginning <= boot.seconds + timeToBeginLog && log.unreadCopies.isEmpty
-        && log.lines?.count ?? 0 < LogExcerpt.lineLimit
-      // This event has the same subsystem and priority as the line about quorum.
-      let showsQuorumService = lines.contains {
-        LogEvent(line: $0, now: now)?.kind == .membersJoined
-      }
+        && !log.lines.isCut
       if isComplete, showsQuorumService { isRuledOut = true }
     }
     return isRuledOut ? false : nil

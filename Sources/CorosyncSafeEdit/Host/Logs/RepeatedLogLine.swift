@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 
 /// A warning or an error that corosync has logged again and again in the last minute.
 struct RepeatedLogLine: Codable, Sendable, Hashable {
@@ -20,7 +21,7 @@ struct RepeatedLogLine: Codable, Sendable, Hashable {
   /// Returns the lines that the corosync of this machine repeats most.
   static func here(_ settings: LogSettings, hidingSecretsOf file: Configuration?) -> [Self] {
     let since = LocalDateTime(seconds: LocalDateTime.now.seconds - window)
-    let texts = DaemonLogReader.warningsAndErrors(since: since, settings).map { String($0.text) }
+    let texts = DaemonLogReader.warningsAndErrors(since: since, settings).map(\.text)
     return mostRepeated(among: texts).map { line in
       let text = file?.secrets.hidden(in: line.text) ?? line.text
       return Self(text: String(text.prefix(200)), count: line.count)

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 import Glibc
 import SystemPackage
 
@@ -25,7 +26,7 @@ extension VersionMismatch {
 
   /// Returns the mismatch that ended corosync's last run; nil unless that was since the last boot.
   static func ofLastRun(_ settings: LogSettings) -> VersionMismatch? {
-    func first(in errors: [DaemonLogLine]?) -> VersionMismatch? {
+    func first(in errors: [LogLine]?) -> VersionMismatch? {
       errors?.lazy.compactMap { VersionMismatch(logged: $0.text) }.first
     }
     if let file = DaemonLogReader.file(settings), isWrittenSinceBoot(file.string) {

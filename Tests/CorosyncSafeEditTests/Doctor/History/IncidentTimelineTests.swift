@@ -1,3 +1,4 @@
+import CorosyncReport
 import Testing
 
 @testable import CorosyncSafeEdit
@@ -18,13 +19,15 @@ struct IncidentTimelineTests {
   }
 
   /// Returns the incidents; each line begins with its second, as the journal prints it.
-  private static func incidents(_ logs: [UInt32: [String]]) -> [Incident] {
+  private static func incidents(_ logs: [UInt32: [String]], unread: Set<UInt32> = []) -> [Incident]
+  {
     let events = logs.mapValues { lines in
       let lines = lines.map { $0.replacing(" ", with: ".0 host ", maxReplacements: 1) }
-      return MachineEventLog(system: lines, file: [], since: LocalDateTime(seconds: 0), now: .now)
+      return MachineEventLog(system: lines, since: LocalDateTime(seconds: 0))
         .events
     }
-    return IncidentTimeline(logs: events, names: [1: "uno", 2: "dos", 3: "tres"]).incidents
+    return IncidentTimeline(logs: events, names: [1: "uno", 2: "dos", 3: "tres"], unread: unread)
+      .incidents
   }
 
   /// A quick restart is over before the other nodes report the link as down.
@@ -203,6 +206,23 @@ struct IncidentTimelineTests {
     #expect(Self.incidents([1: log, 2: log]).map(\.origin) == [.silence])
   }
 
+  @Test func `a missing leave message counts although it is logged after the departure`() {
+    let log = [
+      "100 corosync[1]: [QUORUM] Sync left[1]: 3",
+      "100 corosync[1]: [TOTEM ] Failed to receive the leave message. failed: 3",
+    ]
+    #expect(Self.incidents([1: log, 2: log]).map(\.origin) == [.silence])
+  }
+
+  @Test(arguments: [[], [loss[0]]])
+  func `a log that could not be read is no sign of a stop`(earlier: [String]) {
+    let log = earlier + ["105 corosync[1]: [QUORUM] Sync left[1]: 3"]
+    let messages = Self.incidents([1: log, 2: log], unread: [3]).map(\.message)
+    #expect(messages.map { $0.hasPrefix("tres left the cluster, and its log could not") } == [true])
+    let notice = ["104 corosync[1]: [CFG   ] Node 3 was shut down by sysadmin", log[log.count - 1]]
+    #expect(Self.incidents([1: notice, 2: notice], unread: [3]).map(\.origin) == [.stop])
+  }
+
   @Test func aStartIsNoIncident() {
     let alone =
       "299 corosync[2]: [QUORUM] This node is within the non-primary component and will NOT"
@@ -229,7 +249,8 @@ struct IncidentTimelineTests {
   ])
   func aDateOfSyslogIsAtMostOneDayAhead(today: String, date: String, expected: String) throws {
     let now = try #require(LocalDateTime(past: "\(today) 23:59"))
-    let read = LocalDateTime(startOf: "\(date) 00:00:05 uno corosync[1]: text", now: now)
+    let line = LogLine.all(inLine: Array("\(date) 00:00:05 uno corosync[1]: text".utf8))[0]
+    let read = LocalDateTime(of: line, now: now)
     #expect(read?.description == "\(expected) 00:00:05")
   }
 

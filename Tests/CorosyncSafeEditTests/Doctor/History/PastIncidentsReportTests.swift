@@ -43,7 +43,7 @@ struct PastIncidentsReportTests {
     var report: PastIncidentsReport {
       let since = LocalDateTime(seconds: 50)
       let events = lines.filter { names[$0.key] != nil }.mapValues {
-        MachineEventLog(system: $0, file: [], since: since, now: .now).events
+        MachineEventLog(system: $0, since: since).events
       }
       let incidents = IncidentTimeline(logs: events, names: names).incidents
       return PastIncidentsReport(since: since, incidents: incidents, gaps: [], hasLog: true)

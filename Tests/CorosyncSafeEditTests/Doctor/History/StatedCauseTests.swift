@@ -34,7 +34,7 @@ struct StatedCauseTests {
 
     var incidents: [Incident] {
       let events = lines.mapValues {
-        MachineEventLog(system: $0, file: [], since: LocalDateTime(seconds: 0), now: .now).events
+        MachineEventLog(system: $0, since: LocalDateTime(seconds: 0)).events
       }
       return IncidentTimeline(logs: events, names: [1: "uno", 2: "dos", 3: "tres"]).incidents
     }

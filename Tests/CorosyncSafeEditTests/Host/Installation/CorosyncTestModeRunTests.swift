@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 import CorosyncStore
 import Glibc
 import SystemPackage
@@ -41,9 +42,8 @@ struct CorosyncTestModeRunTests {
     ("error   [KNET  ] sctp: Unable to [create] it", true), ("[", false), ("", false),
   ])
   func aLineOfTheLogHasALevel(line: String, isError: Bool) {
-    let line = DaemonLogLine(line)
-    #expect(line.isError == isError)
-    if isError { #expect(line.text == "sctp: Unable to [create] it") }
+    let errors = LogLine.all(inLine: Array(line.utf8)).filter(\.isError)
+    #expect(errors.map(\.text) == (isError ? ["sctp: Unable to [create] it"] : []))
   }
 
   /// Older lines don't count, and the message of libknet is first because it names the cause.

@@ -23,7 +23,8 @@ struct CompressedLogTests {
     let copy = try folder.write("corosync.log-1", Self.line + "\n")
     try #require(try CommandProcess.run(compressor + [copy]).status == 0)
     let excerpt = try excerpt(in: folder)
-    #expect(excerpt.lines == [Self.line] && excerpt.unreadCopies.isEmpty)
+    #expect(
+      excerpt.lines.lines.map(\.bytes) == [Array(Self.line.utf8)] && excerpt.unreadCopies.isEmpty)
   }
 
   @Test func `a copy that can't be unpacked is named`() throws {

@@ -12,7 +12,7 @@ struct QuorumSinceBootTests {
   private func verdict(_ lines: [(Int, String)]?, beginning: Double = -100) -> Bool? {
     let texts = lines?.map { "\(Int(Self.boot) + $0).000000 cuatro corosync[7]:   \($1)" }
     return QuorumSinceBoot.verdict(
-      of: [LogExcerpt(lines: texts, beginning: Self.boot + beginning)],
+      of: [LogExcerpt(lines: CountedLogLines(texts ?? []), beginning: Self.boot + beginning)],
       LocalDateTime(seconds: Self.boot), now: LocalDateTime(seconds: Self.boot + 9000))
   }
 

@@ -4,31 +4,89 @@ import CorosyncConf
 ///
 /// The line may come from syslog or the journal (`Nov 21 04:05:06 uno corosync[12]:   [KNET  ]
 /// ...`), from the file of corosync or Pacemaker, or from a terminal, or may be a message alone.
-struct LogLine {
+package struct LogLine {
   /// The highest number of bytes that are read from a line; corosync's messages have up to 511.
   static let limit = 1024
 
-  /// The time as written; nil if the line does not begin with one.
-  let time: ArraySlice<UInt8>?
+  /// The whole line.
+  package let bytes: ArraySlice<UInt8>
+
+  /// The time with which the line begins; nil if it has none.
+  package let time: LogTime?
 
   /// The programs that may have printed the line; empty if the line doesn't show it.
-  let programs: [String]
+  package let programs: [String]
 
   /// The text after time, host and program.
   let message: ArraySlice<UInt8>
 
-  /// Splits the bytes of a line, given without its newline.
-  init(_ line: [UInt8]) {
-    let bytes = line.first?.isBlank == true ? Array(line.drop(while: \.isBlank)) : line
-    let length = Self.timeLength(bytes)
-    let hasTime = length > 0
-    time = hasTime ? bytes[..<length] : nil
-    let rest = bytes[length...].drop(while: \.isBlank)
-    // Without a time, a first word such as `error:` could be taken for the name of a program.
-    (programs, message) =
-      hasTime ? Self.split(afterTime: rest) : Self.split(atProgram: rest, needsProcessID: true)
+  /// Reads a whole log or the output of a program.
+  package static func all(inLog bytes: [UInt8]) -> [LogLine] {
+    var lines: [LogLine] = []
+    var splitter = LogLineSplitter()
+    splitter.read(bytes[...]) { line, _ in lines += all(inLine: line) }
+    splitter.finish { line, _ in lines += all(inLine: line) }
+    return lines
   }
 
+  /// Reads the text up to a line end, which can hold several lines.
+  ///
+  /// A line begins wherever a time or a program does. What precedes it is a line of its own, such
+  /// as the half that was written before a reset, or the file name that grep(1) adds.
+  package static func all(inLine bytes: [UInt8]) -> [LogLine] {
+    var lines: [LogLine] = []
+    var rest = bytes[...]
+    var times = LogTime.all(in: bytes)
+    while let time = times.popLast() {
+      let start = time.text.startIndex
+      guard start < rest.endIndex else { continue }
+      let line = LogLine(rest[start...], time: time)
+      let before = rest[..<start]
+      guard before.isEmpty || line.beginsAnew(after: before) else { continue }
+      lines.insert(line, at: 0)
+      rest = before
+    }
+    return rest.isEmpty ? lines : withoutTime(rest.trimmed) + lines
+  }
+
+  /// Returns false if this line is only the end of a message that mentions a time.
+  private func beginsAnew(after before: ArraySlice<UInt8>) -> Bool {
+    let header = bytes[..<message.startIndex]
+    if header.includes("]: ") || programs == ["kernel"] { return true }
+    let before = before.trimmed
+    // The journal adds its own time and program to what a daemon prints with a time.
+    if before.suffix(2).equals("]:") { return false }
+    let followsFileName = !before.contains(where: \.isBlank)
+    // Without a process id, any word before a colon could be taken for a program.
+    let isOfClusterProgram = programs.contains { $0.hasPrefix("corosync") } || header.includes("] ")
+    return followsFileName || isOfClusterProgram
+  }
+
+  /// Reads text without a time, in which only a name with a process id is surely a program.
+  private static func withoutTime(_ bytes: ArraySlice<UInt8>) -> [LogLine] {
+    var word = bytes
+    while !word.isEmpty, programName(word, needsProcessID: true) == nil {
+      word = withoutFirstWord(word)
+    }
+    let parts = word.isEmpty ? [bytes] : [bytes[..<word.startIndex], word]
+    return parts.filter { !$0.isEmpty }.map { LogLine($0, time: nil) }
+  }
+
+  private init(_ bytes: ArraySlice<UInt8>, time: LogTime?) {
+    self.bytes = bytes
+    self.time = time
+    if let time {
+      let rest = bytes[min(time.text.endIndex, bytes.endIndex)...].drop(while: \.isBlank)
+      (programs, message) = Self.split(afterTime: rest)
+    } else {
+      (programs, message) = Self.split(atProgram: bytes, needsProcessID: true)
+    }
+  }
+}
+
+// MARK: Formats
+
+extension LogLine {
   private typealias Split = (programs: [String], message: ArraySlice<UInt8>)
 
   /// Splits the rest of a line that begins with a time.
@@ -101,21 +159,6 @@ struct LogLine {
     return ([String(decoding: name, as: UTF8.self)], words[3].drop(while: \.isBlank))
   }
 
-  /// Returns the length of `Nov 21 04:05:06`, `2026-11-21T04:05:06+01:00` or `2026-11-21 04:05:06`;
-  /// 0 if the line begins with no time.
-  private static func timeLength(_ bytes: [UInt8]) -> Int {
-    /// Returns true if `HH:MM:SS` seems to be at a place.
-    func hasTime(at place: Int) -> Bool {
-      bytes.count >= place + 8 && bytes[place].isDigit && bytes[place + 2] == .colon
-        && bytes[place + 5] == .colon
-    }
-    guard let first = bytes.first else { return 0 }
-    // The time of day follows the date.
-    let start = first.isLetter ? "Nov 21 ".utf8.count : "2026-11-21T".utf8.count
-    guard first.isAlphanumeric, hasTime(at: start) else { return 0 }
-    return bytes[start...].firstIndex(where: \.isBlank) ?? bytes.count
-  }
-
   /// Returns the name in `corosync[12]:` or `kernel:`; nil for other words.
   ///
   /// With `needsProcessID`, only a name with a process id counts.
@@ -126,14 +169,15 @@ struct LogLine {
     guard word.last == .colon else { return nil }
     let beforeColon = word.dropLast()
     let name = beforeColon.prefix { $0 != UInt8(ascii: "[") }
-    let hasProcessID = name.count < beforeColon.count
-    if needsProcessID, !hasProcessID { return nil }
-    return name.isEmpty ? nil : name
+    guard needsProcessID else { return name.isEmpty ? nil : name }
+    let hasProcessID = beforeColon[name.endIndex...].dropFirst().first?.isDigit == true
+    // grep(1) puts the name of a file and a colon before a line.
+    return hasProcessID ? name.split(separator: .colon).last : nil
   }
 
   /// corosync pads its tags with blanks, as in `[KNET  ]`; these count even without the blanks.
   private static let corosyncTags = [
-    "MAIN", "TOTEM", "KNET", "QUORUM", "VOTEQ", "QB", "CFG", "CMAP", "CPG", "SERV", "WD",
+    "MAIN", "TOTEM", "KNET", "QUORUM", "VOTEQ", "QB", "CFG", "CMAP", "CPG", "SERV", "WD", "APIDEF",
   ]
 
   /// Returns the program that a tag in the line belongs to, and the position of the tag.
