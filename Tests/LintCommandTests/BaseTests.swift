@@ -8,7 +8,7 @@ struct BaseTests {
   private static let rule = "config-version-not-raised"
   private static let raised = goodFile.replacing("config_version: 1", with: "config_version: 2")
 
-  private func changed(_ text: String) -> String { text + "# changed\n" }
+  private func changed(_ text: String) -> String { text + "logging {\n  debug: on\n}\n" }
 
   @Test func aChangeNeedsAHigherVersionThanTheFile() throws {
     let bench = try LintBench()

@@ -33,7 +33,8 @@ struct HazardAdviceTests {
   @Test(arguments: ["  config_version: 1\n", ""])
   func `a forgotten version is raised, but only with --unsafe`(_ line: String) throws {
     let bench = try LintBench()
-    let changed = goodFile.replacing("  config_version: 1\n", with: line) + "# changed\n"
+    let changed =
+      goodFile.replacing("  config_version: 1\n", with: line) + "logging {\n  debug: on\n}\n"
     try bench.write("old", goodFile)
     try bench.write("corosync.conf", changed)
     #expect(try bench.lint("--base", "old", "--fix", "corosync.conf").status == 1)
@@ -41,6 +42,7 @@ struct HazardAdviceTests {
     #expect(try bench.lint("--base", "old", "--fix", "--unsafe", "corosync.conf").status == 0)
     #expect(
       try bench.text("corosync.conf")
-        == goodFile.replacing("config_version: 1", with: "config_version: 2") + "# changed\n")
+        == goodFile.replacing("config_version: 1", with: "config_version: 2")
+        + "logging {\n  debug: on\n}\n")
   }
 }

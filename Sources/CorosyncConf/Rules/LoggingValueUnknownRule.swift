@@ -87,10 +87,10 @@ struct SubsystemNameInCmap {
 }
 
 /// A word for on or off, in any spelling that people use.
-enum OnOffWord {
+package enum OnOffWord {
   case on, off
 
-  init?(_ text: String) {
+  package init?(_ text: String) {
     switch text.lowercased() {
     case "on", "yes", "true", "1", "enabled", "enable": self = .on
     case "off", "no", "false", "0", "disabled", "disable": self = .off

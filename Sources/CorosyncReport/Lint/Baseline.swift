@@ -30,20 +30,22 @@ public struct Baseline: Sendable, Hashable {
 
   /// Reads the text of a baseline; throws ``ParsingError`` for the first invalid line.
   public init(parsing text: String) throws(ParsingError) {
-    // A checkout on Windows has other line ends.
+    // A checkout on Windows has other line ends, and editors leave blanks.
     let lines = text.drop { $0 == "\u{FEFF}" }.split(omittingEmptySubsequences: false) {
       ["\n", "\r\n", "\r"].contains($0)
+    }.map { $0.trimming(\.isWhitespace) }
+    let first = lines.firstIndex { !$0.isEmpty } ?? 0
+    guard lines[first].split(whereSeparator: \.isWhitespace) == Self.header.split(separator: " ")
+    else {
+      throw ParsingError(
+        line: first + 1, description: "a baseline starts with \"\(Self.header)\"")
     }
-    for (index, line) in lines.enumerated() {
-      if index == 0, line != Self.header {
-        throw ParsingError(line: 1, description: "a baseline starts with \"\(Self.header)\"")
-      }
-      if line.isEmpty || line.hasPrefix("#") { continue }
-      guard let fingerprint = Fingerprint(line.prefix { $0 != " " }) else {
+    for (index, line) in lines.enumerated() where !line.isEmpty && !line.hasPrefix("#") {
+      guard let fingerprint = Fingerprint(line.prefix { !$0.isWhitespace }) else {
         throw ParsingError(
           line: index + 1, description: "an entry starts with 32 hexadecimal digits")
       }
-      entries[fingerprint] = String(line.dropFirst(32).drop { $0 == " " })
+      entries[fingerprint] = String(line.dropFirst(32).drop(while: \.isWhitespace))
     }
   }
 

@@ -34,6 +34,11 @@ struct LintRequirement: Sendable, Hashable {
   /// The team's reason, which the finding shows; may be empty.
   let reason: String
 
+  /// True if two requirements differ at most in their reasons.
+  func hasSameCondition(as other: LintRequirement) -> Bool {
+    subject == other.subject && comparison == other.comparison && values == other.values
+  }
+
   /// Returns a finding for each place at which the configuration does not meet the requirement.
   func findings(in configuration: Configuration) -> [Diagnostic] {
     actualValues(in: configuration).filter { !isMet(by: $0.value) }.map { actual in
@@ -73,11 +78,26 @@ struct LintRequirement: Sendable, Hashable {
     }
   }
 
-  /// Returns true if one of `values` is the same text, or the same number.
+  /// Returns true if one of `values` is the same text, or means the same to corosync.
   private func isListed(_ value: String) -> Bool {
     if values.contains(value) { return true }
+    if isAcceptedWord(value) {
+      let meaning = OnOffWord(value)
+      return values.contains { wanted in
+        wanted.lowercased() == value.lowercased()
+          || (meaning != nil && OnOffWord(wanted) == meaning)
+      }
+    }
     guard let number = Int128(value) else { return false }
     return values.contains { Int128($0) == number }
+  }
+
+  /// True if the key has a list of words with this one; `secauth` has `on`, but not `yes`.
+  private func isAcceptedWord(_ value: String) -> Bool {
+    guard case .key(let key, _) = subject else { return false }
+    let allowed = key.meantValues(in: .newest)
+    guard case .words = allowed else { return false }
+    return allowed.contains(value) == true
   }
 
   /// Compares a value with the required one; false if either is no number.

@@ -10,7 +10,8 @@ enum LintSettingsText {
     }
   }
 
-  private static func decoded(_ bytes: [UInt8]) -> String {
+  /// Returns the text of a file in UTF-8, or in UTF-16 with a byte order mark.
+  static func decoded(_ bytes: [UInt8]) -> String {
     let isBigEndian = bytes.starts(with: [0xFE, 0xFF])
     guard isBigEndian || bytes.starts(with: [0xFF, 0xFE]) else {
       return String(decoding: bytes, as: UTF8.self)

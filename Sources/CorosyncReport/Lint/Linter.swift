@@ -117,10 +117,12 @@ public struct Linter: Sendable {
     for finding in shown where isCoveredByBaseline(finding) {
       knownCount += 1 + finding.diagnostic.unmadeCount
     }
+    var uncheckedParts = asTemplate?.uncheckedParts ?? []
+    if let note = change?.noteOnUnreadableBase { uncheckedParts.append(note) }
     return ConfigurationWithFindings(
       configuration: configuration, suppressions: suppressions,
       findings: shown.filter { !isCoveredByBaseline($0) }, knownCount: knownCount,
-      isDraft: isDraft, isTemplate: isTemplate, uncheckedParts: asTemplate?.uncheckedParts ?? [])
+      isDraft: isDraft, isTemplate: isTemplate, uncheckedParts: uncheckedParts)
   }
 
   private var activeRules: RuleSet { options.daemonOnly ? RuleSet.daemonOnly : rules }

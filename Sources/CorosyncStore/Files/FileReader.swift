@@ -6,7 +6,11 @@ package enum FileReader {
   package static func read(
     _ path: String, limit: Int = ConfigurationFile.sizeLimit
   ) throws -> [UInt8] {
-    let file = try FileDescriptor.open(FilePath(path), .readOnly, options: .closeOnExec)
+    try read(at: FilePath(path), limit: limit)
+  }
+
+  static func read(at path: FilePath, limit: Int = ConfigurationFile.sizeLimit) throws -> [UInt8] {
+    let file = try FileDescriptor.open(path, .readOnly, options: .closeOnExec)
     return try file.closeAfter { try read(file, limit: limit) }
   }
 

@@ -65,7 +65,7 @@ struct FmtCommand: CommandWithConsole {
   private func format(_ path: String, as layout: Layout, for release: Release) throws -> ExitStatus
   {
     let name = InputReader.name(of: path)
-    let file = path == "-" ? nil : try ConfigurationFile(path: FilePath(path))
+    let file = path == "-" ? nil : try ConfigurationFile(path: FilePath(name: path))
     let snapshot = try file?.read()
     let old =
       if let snapshot {

@@ -23,6 +23,20 @@ struct TeamSettingsTests {
   }
 
   @Test(arguments: [
+    ("logging.to_syslog != on", "logging {\n  to_syslog: yes\n}\n", false),
+    ("logging.to_syslog == no", "logging {\n  to_syslog: off\n}\n", true),
+    ("logging.to_syslog == on", "logging {\n  to_syslog: no\n}\n", false),
+    ("logging.syslog_priority == info", "logging {\n  syslog_priority: INFO\n}\n", true),
+    // corosync reads any other word than "on" as "off" here.
+    ("totem.secauth == on", "totem {\n  secauth: yes\n}\n", false),
+  ]) func `words are compared as corosync reads them`(
+    requirement: String, section: String, isMet: Bool
+  ) throws {
+    let found = try messages(requirement, goodFile + section)
+    #expect(found.contains { $0.contains("the settings require") } != isMet)
+  }
+
+  @Test(arguments: [
     ("totem.token >= 5000", "1: totem.token is 3650 in effect, but the settings require >= 5000"),
     (
       "links >= 2 # two switches",

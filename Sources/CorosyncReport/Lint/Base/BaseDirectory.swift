@@ -14,25 +14,25 @@ struct BaseDirectory: Sendable {
   /// Pairs the files that were found at `paths` with those of the directory.
   init(_ name: String, for found: [String], at paths: [String], settings: LintSettingsFinder) throws
   {
-    let directory = settings.absolute(FilePath(name))
-    let roots = Set(paths.map { settings.absolute(FilePath($0)) })
+    let directory = settings.absolute(FilePath(name: name))
+    let roots = Set(paths.map { settings.absolute(FilePath(name: $0)) })
     if roots.contains(where: { $0.starts(with: directory) }) {
       throw InputError(
         "the files to lint are inside the --base directory; give two separate directories",
         isWrongUsage: true)
     }
-    files = found.filter { !settings.absolute(FilePath($0)).starts(with: directory) }
+    files = found.filter { !settings.absolute(FilePath(name: $0)).starts(with: directory) }
     var counterparts: [String: FilePath] = [:]
     for file in files {
       counterparts[file] = Self.counterpart(
-        of: settings.absolute(FilePath(file)), below: roots, in: directory)
+        of: settings.absolute(FilePath(name: file)), below: roots, in: directory)
     }
     self.counterparts = counterparts
     var removed = RemovedFiles()
     if counterparts.count < files.count {
-      let paired = Set(counterparts.values.map(\.string))
+      let paired = Set(counterparts.values.map(\.name))
       let search = ConfigurationFileSearch(
-        [directory.string], settings: settings, scope: .everything)
+        [directory.name], settings: settings, scope: .everything)
       for path in search.files where !paired.contains(path) {
         removed.add(path, try InputReader.content(of: path))
       }
@@ -42,7 +42,7 @@ struct BaseDirectory: Sendable {
 
   /// Returns the former content of a file; nil if the file is new.
   func content(of file: String, now bytes: [UInt8]) throws -> [UInt8]? {
-    let path = counterparts[file]?.string ?? removed.formerPath(of: bytes)
+    let path = counterparts[file]?.name ?? removed.formerPath(of: bytes)
     return try path.map(InputReader.content)
   }
 
@@ -58,7 +58,9 @@ struct BaseDirectory: Sendable {
     while let first = ending.first {
       let candidate = directory.appending(ending)
       // A file that is there but inaccessible is reported when it is read.
-      if access(candidate.string, F_OK) == 0 || errno == EACCES { return candidate }
+      if candidate.withPlatformString({ access($0, F_OK) }) == 0 || errno == EACCES {
+        return candidate
+      }
       if roots.contains(skipped) { break }
       skipped.append(first)
       ending.removeFirst()

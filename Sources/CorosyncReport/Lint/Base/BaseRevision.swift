@@ -55,9 +55,9 @@ final class BaseRevision: Sendable {
   /// The absolute paths of a file, and of the symbolic link by which it is named.
   private static func paths(of file: String) -> (path: FilePath, named: FilePath) {
     // For a symbolic link git has only the path to which it leads, and not the content there.
-    let path = (try? BoundedFileSystem().resolve(FilePath(file))) ?? FilePath(file)
+    let path = (try? BoundedFileSystem().resolve(FilePath(name: file))) ?? FilePath(name: file)
     let folder = try? BoundedFileSystem().resolve(
-      FilePath(".").pushing(FilePath(file)).removingLastComponent())
-    return (path, folder?.appending(FilePath(file).lastComponent?.string ?? "") ?? path)
+      FilePath(".").pushing(FilePath(name: file)).removingLastComponent())
+    return (path, folder?.appending(FilePath(name: file).components.suffix(1)) ?? path)
   }
 }

@@ -12,14 +12,12 @@ struct ChangeFromLintBase {
   /// the branch into which the change goes, if its version is higher.
   let versionBase: Configuration
 
-  /// Nil if the source has no former content, or if only the layout has changed, as it does by `fmt`.
+  /// Nil if the source has no former content, or if only the layout or comments have changed.
   init?(_ source: LintSource, as new: Configuration, _ options: RuleOptions) {
     guard let base = source.base, base != source.bytes else { return nil }
     let read = { (bytes: [UInt8]) in Configuration(Document(bytes, release: new.document.release)) }
     let old = read(base)
-    if let formatted = old.document.formattedBytes, formatted == new.document.formattedBytes {
-      return nil
-    }
+    if let lines = old.document.effectiveLines, lines == new.document.effectiveLines { return nil }
     name = source.name
     subject = HazardSubject(from: old, to: new, options: options)
     // If two changes raise the version to the same number, git merges them without a conflict. So
@@ -46,6 +44,14 @@ struct ChangeFromLintBase {
       let scanner = try? TemplateScanner(old.document.bytes, path: name)
     else { return false }
     return scanner.hasEffectiveTag
+  }
+
+  /// The note about a former content that nothing can be compared with; nil for any other.
+  var noteOnUnreadableBase: TemplateCheck.UncheckedPart? {
+    if old.document.isPlainConfiguration || wasTemplate { return nil }
+    return TemplateCheck.UncheckedPart(
+      line: 1,
+      message: "the change was not checked, because the base version is not a plain corosync.conf")
   }
 
   /// Like ``findings(besides:)``, for a file that is or was a template.
@@ -107,8 +113,16 @@ extension Document {
   /// False for a template, for a file of another program, and for one with other text in it.
   fileprivate var isPlainConfiguration: Bool { objection(to: .rewrite) == nil }
 
-  /// The content in the standard layout, with plain line ends; nil if it can't be formatted.
-  fileprivate var formattedBytes: [UInt8]? {
-    (try? FormatDocument().apply(to: self))?.bytes.filter { $0 != .carriageReturn }
+  /// The lines that a program reads, in the standard layout; nil if the file can't be formatted.
+  ///
+  /// A comment is among them only if pmxcfs takes its `config_version` from it.
+  fileprivate var effectiveLines: [[UInt8]]? {
+    guard let formatted = try? FormatDocument().apply(to: self) else { return nil }
+    let version = ProxmoxVersion(firstIn: formatted.bytes)
+    let effective = formatted.lines.filter { line in
+      let isSkipped = line.kind == .comment || line.kind == .blank
+      return !isSkipped || version?.range.overlaps(line.range) == true
+    }
+    return effective.map { line in formatted[line.content].filter { $0 != .carriageReturn } }
   }
 }

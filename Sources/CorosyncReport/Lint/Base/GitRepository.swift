@@ -4,6 +4,9 @@ import Glibc
 import SystemPackage
 
 /// A repository of git with checked-out files.
+///
+/// git runs only in ``top``. Further down, it could take tracked files for a bare repository, and
+/// run the filters that these define.
 struct GitRepository: Sendable, Hashable {
   private static let largestOutput = 256 << 20
 
@@ -19,10 +22,14 @@ struct GitRepository: Sendable, Hashable {
     // reports the folder in which it runs as the top one.
     var folder = path
     while folder.removeLastComponent() {
-      if access(folder.appending(".git").string, F_OK) == 0 {
+      if folder.appending(".git").withPlatformString({ access($0, F_OK) }) == 0 {
         top = folder
         return
       }
+    }
+    // Without the variable, git could only find a bare repository among the files themselves.
+    guard variable("GIT_DIR") != nil else {
+      throw InputError("there is no such file, and no repository")
     }
     let answer = try Self.run(["rev-parse", "--show-toplevel"], in: path.removingLastComponent())
     guard answer.isSuccess, let line = answer.text.lastLine else {
@@ -54,7 +61,7 @@ struct GitRepository: Sendable, Hashable {
       guard let tab = entry.firstIndex(of: .tab),
         let id = entry[..<tab].split(separator: .space).last?.firstWord
       else { continue }
-      let path = String(decoding: entry[(tab + 1)...], as: UTF8.self)
+      let path = FilePath(bytes: entry[(tab + 1)...]).name
       // The modes are 100644 and 100755 for regular files, and 120000 for symbolic links.
       if entry.has("100") { tree.files[path] = id }
       if entry.has("120") { tree.links[path] = id }
@@ -62,10 +69,28 @@ struct GitRepository: Sendable, Hashable {
     return tree
   }
 
-  /// Returns the content of the file with an id.
-  func content(_ id: String) throws(InputError) -> [UInt8] { try read("cat-file", "blob", id) }
+  /// Returns the content of a file as a checkout would write it.
+  func content(of blob: GitBlob) throws(InputError) -> [UInt8] {
+    guard let path = blob.path else { return try read("cat-file", "blob", blob.id) }
+    return try read("cat-file", "--filters", "--path=\(path)", blob.id)
+  }
 
-  /// Returns the contents of many files by their ids, without those that git could not read.
+  /// Returns the paths of the files that a checkout decrypts or converts, apart from line ends.
+  func convertedPaths(among paths: Set<String>) throws(InputError) -> Set<String> {
+    if paths.isEmpty { return [] }
+    let answer = try Self.run(
+      ["check-attr", "--stdin", "-z", "filter", "working-tree-encoding"], in: top,
+      input: .bytes(paths.flatMap { FilePath(name: $0).bytes + [0] }))
+    guard answer.isSuccess else { return paths }
+    // An answer has three fields: the path, the attribute and its value.
+    let fields = answer.output.split(separator: 0, omittingEmptySubsequences: false)
+    let values = stride(from: 2, to: fields.count, by: 3).filter {
+      !fields[$0].equals("unspecified")
+    }
+    return Set(values.map { FilePath(bytes: fields[$0 - 2]).name })
+  }
+
+  /// Returns the stored contents of many files by their ids, without those that git could not read.
   func contents(_ ids: [String]) throws(InputError) -> [String: [UInt8]] {
     if ids.isEmpty { return [:] }
     let request = Array(Set(ids).map { "\($0)\n" }.joined().utf8)

@@ -1,6 +1,5 @@
 import CorosyncConf
 import CorosyncStore
-import Glibc
 import Synchronization
 import SystemPackage
 
@@ -54,12 +53,16 @@ final class GitRevision: Sendable {
 
   /// Reads in advance what ``contents(of:named:now:)`` needs for the files at some absolute paths.
   func load(_ paths: [FilePath]) {
-    let ids = paths.flatMap { path -> [String] in
+    let wanted = paths.flatMap { path -> [GitBlob] in
       var path = path
       guard path.removePrefix(repository.top) else { return [] }
-      return [files, targetFiles, links].compactMap { $0[path.string] }
+      let name = path.name
+      let versions = [files, targetFiles].compactMap { $0[name] }.map {
+        GitBlob(id: $0, path: name)
+      }
+      return versions + (links[name].map { [GitBlob(id: $0, path: nil)] } ?? [])
     }
-    blobs.load(ids)
+    blobs.load(wanted)
   }
 
   /// Returns the former content of the file at an absolute path; nil if the file is new.
@@ -98,15 +101,15 @@ final class GitRevision: Sendable {
   private func formerFile(at path: FilePath) throws(InputError) -> String? {
     var path = path
     guard path.removePrefix(repository.top) else { return nil }
-    if let id = links[path.string] {
-      let target = FilePath(String(decoding: try blobs.content(id), as: UTF8.self))
+    if let id = links[path.name] {
+      let target = FilePath(bytes: try blobs.content(GitBlob(id: id, path: nil)))
       path = path.removingLastComponent().pushing(target).lexicallyNormalized()
     }
-    return files[path.string] == nil ? nil : path.string
+    return files[path.name] == nil ? nil : path.name
   }
 
   private func content(_ id: String, of path: String) throws(InputError) -> [UInt8] {
-    let bytes = try blobs.content(id)
+    let bytes = try blobs.content(GitBlob(id: id, path: path))
     guard FileSizeLimit.isExceeded(by: bytes) else { return bytes }
     throw InputError("\"\(escaped(path))\" has \(FileSizeLimit.excess) there")
   }
@@ -124,28 +127,28 @@ final class GitRevision: Sendable {
 
   private func readRemovedFiles() throws(InputError) -> RemovedFiles {
     let missing = files.filter { path, _ in
-      Self.mayBeConfiguration(path) && !Self.isRegularFile("\(repository.top)/\(path)")
+      Self.mayBeConfiguration(path)
+        && !Self.isRegularFile(repository.top.pushing(FilePath(name: path)))
     }
     let candidates = missing.sorted { $0.key < $1.key }
     let reader = GitBlobReader(repository)
     var removed = RemovedFiles()
     for start in stride(from: 0, to: candidates.count, by: LintRun.batch) {
       let batch = candidates[start...].prefix(LintRun.batch)
-      reader.load(batch.map(\.value))
-      for (path, id) in batch { removed.add(path, try reader.content(id)) }
+      reader.load(batch.map { path, id in GitBlob(id: id, path: path) })
+      for (path, id) in batch { removed.add(path, try reader.content(GitBlob(id: id, path: path))) }
     }
     return removed
   }
 
   private static func mayBeConfiguration(_ path: String) -> Bool {
     if path.contains("corosync") { return true }
-    guard let name = FilePath(path).lastComponent else { return false }
+    guard let name = FilePath(name: path).lastComponent else { return false }
     return name.string.contains(".conf")
   }
 
-  private static func isRegularFile(_ path: String) -> Bool {
-    var status = stat()
-    return lstat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
+  private static func isRegularFile(_ path: FilePath) -> Bool {
+    (try? LocalFileSystem().status(at: path))?.kind == .regular
   }
 
   /// Splits `A...B`, `A..B` or `A`; a side that is missing is `HEAD`.

@@ -12,7 +12,7 @@ enum LintBase: Sendable {
   /// Reads the argument of `--base`; throws if it does not suit the files found at `paths`.
   init(_ text: String, for files: [String], at paths: [String], settings: LintSettingsFinder) throws
   {
-    let isDirectory = !PmxcfsProbe.hangs(at: FilePath(text)) && access("\(text)/", F_OK) == 0
+    let isDirectory = !PmxcfsProbe.hangs(at: FilePath(name: text)) && access("\(text)/", F_OK) == 0
     if !isDirectory, let bytes = try InputReader.readIfPresent(text) {
       self = .file(try InputReader.withinLimit(bytes, of: text))
       guard files.count > 1 else { return }
@@ -25,7 +25,8 @@ enum LintBase: Sendable {
         "--base with a revision or a directory can't be used with -; specify a file instead",
         isWrongUsage: true)
     }
-    if isDirectory, !Self.isRevision(text, around: settings.absolute(FilePath(files.first ?? text)))
+    if isDirectory,
+      !Self.isRevision(text, around: settings.absolute(FilePath(name: files.first ?? text)))
     {
       self = .directory(try BaseDirectory(text, for: files, at: paths, settings: settings))
     } else {
@@ -51,9 +52,21 @@ enum LintBase: Sendable {
       former = try directory.content(of: source.name, now: source.bytes).map { ($0, nil) }
     case .revision(let revision): former = try revision.contents(of: source.name, now: source.bytes)
     }
+    let changed = [former?.base, former?.target].compactMap(\.self).filter { $0 != source.bytes }
+    guard changed.allSatisfy(Self.isText) else {
+      throw InputError(
+        "the base version of \"\(escaped(source.name))\" is not text, so the change can't be "
+          + "checked; if it is encrypted, unlock the repository first")
+    }
     var completed = LintSource(
       name: source.name, identity: source.identity, bytes: source.bytes, base: former?.base)
     completed.target = former?.target
     return completed
+  }
+
+  /// True for text in any encoding, and for a configuration with stray NUL bytes.
+  private static func isText(_ bytes: [UInt8]) -> Bool {
+    let hasNUL = bytes.firstIndex(of: 0, in: bytes.indices) != nil
+    return !hasNUL || bytes.filter { $0 != 0 }[...].includes("totem")
   }
 }

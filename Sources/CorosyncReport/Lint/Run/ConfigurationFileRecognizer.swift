@@ -25,12 +25,12 @@ enum ConfigurationFileRecognizer {
 
   /// Returns true if the content of a regular file is that of a configuration.
   static func hasConfiguration(at path: FilePath) -> Bool {
-    let isNamedConf = (TemplateCheck.withoutExtension(path.string) ?? path.string[...])
+    let isNamedConf = (TemplateCheck.withoutExtension(path.name) ?? path.name[...])
       .hasSuffix(".conf")
     // An unreadable configuration is picked, so that the reason is reported.
-    guard let bytes = try? InputReader.content(of: path.string) else { return isNamedConf }
+    guard let bytes = try? InputReader.content(of: path.name) else { return isNamedConf }
     guard bytes[...].includes("totem") || bytes[...].includes("nodelist") else { return false }
-    let lines = statements(in: bytes, path: path.string)
+    let lines = statements(in: bytes, path: path.name)
     let sections = Set(lines.filter(opensSection).map(\.firstWord))
     guard sections.contains("totem") || sections.isSuperset(of: ["nodelist", "quorum"]) else {
       return false

@@ -51,10 +51,10 @@ struct ConfigurationFileSearch {
       if scope == .discovered, !isDiscovered(path) { continue }
       if path == "-" {
         found.insert(path)
-      } else if isExcluded(FilePath(path)) {
+      } else if isExcluded(FilePath(name: path)) {
         // Hooks name the changed files, so the settings apply to named files too.
         excludedCount += 1
-      } else if kind(of: FilePath(path)) == .directory {
+      } else if kind(of: FilePath(name: path)) == .directory {
         found.formUnion(searchNotingIfEmpty(path))
       } else {
         found.insert(path)
@@ -69,7 +69,7 @@ struct ConfigurationFileSearch {
   /// Returns the files in a directory; if there are none, records the directory with the reason.
   private mutating func searchNotingIfEmpty(_ folder: String) -> [String] {
     let excludedBefore = excludedCount
-    let found = search(FilePath(folder))
+    let found = search(FilePath(name: folder))
     guard found.isEmpty else { return found }
     let hasExcludedSome = excludedCount > excludedBefore
     if hasExcludedSome { fullyExcludedFolders.append(folder) } else { emptyFolders.append(folder) }
@@ -98,7 +98,7 @@ struct ConfigurationFileSearch {
   /// A warning for each pattern in the settings that matches nothing.
   var patternWarnings: [String] {
     usedSettings.sorted { $0.key < $1.key }.flatMap { home, settings in
-      UnmatchedPatternFinder.warnings(about: settings, in: FilePath(home))
+      UnmatchedPatternFinder.warnings(about: settings, in: FilePath(name: home))
     }
   }
 
@@ -108,12 +108,12 @@ struct ConfigurationFileSearch {
 
   /// Returns true if a search would find a file; also true for a directory and the standard input.
   private func isDiscovered(_ text: String) -> Bool {
-    let path = FilePath(text)
+    let path = FilePath(name: text)
     guard text != "-", let name = path.lastComponent,
       (try? fileSystem.status(at: path))?.kind != .directory
     else { return true }
     var directory = settings.absolute(path).removingLastComponent()
-    let entry = settings.entry(for: directory.string)
+    let entry = settings.entry(for: directory.name)
     // This makes `directory` relative if it is in the working directory.
     let isInWorkingDirectory = directory.removePrefix(settings.absolute("."))
     let isHidden =
@@ -130,8 +130,8 @@ struct ConfigurationFileSearch {
   private func distinct(_ paths: [String]) -> [String] {
     var choices: [FilePath: (path: String, hasLink: Bool)] = [:]
     for path in paths {
-      let named = settings.absolute(FilePath(path))
-      let resolved: FilePath? = path == "-" ? "-" : try? fileSystem.resolve(FilePath(path))
+      let named = settings.absolute(FilePath(name: path))
+      let resolved: FilePath? = path == "-" ? "-" : try? fileSystem.resolve(FilePath(name: path))
       let real = resolved ?? named
       let hasLink = named != real
       if let earlier = choices[real] {
@@ -173,13 +173,13 @@ struct ConfigurationFileSearch {
       do {
         names = try fileSystem.names(in: folder)
       } catch {
-        failures.append(FileReport(file: folder.string, failure: error.description))
+        failures.append(FileReport(file: folder.name, failure: error.description))
         continue
       }
-      let entry = settings.entry(for: folder.string)
+      let entry = settings.entry(for: folder.name)
       // `home` is the directory with the settings file that applies to `folder`.
       if let home = entry.home, [folder, "."].map(settings.absolute).contains(home) {
-        usedSettings[home.string] = entry.settings
+        usedSettings[home.name] = entry.settings
       }
       for name in names {
         let path = folder == "." ? FilePath(root: nil, components: name) : folder.appending(name)
@@ -194,13 +194,13 @@ struct ConfigurationFileSearch {
         }
         switch status.kind {
         case .directory: waiting.append(path)
-        case .regular: found.append(path.string)
+        case .regular: found.append(path.name)
         case .symbolicLink:
           hasLinks = true
           // Links to folders are not followed, because they may lead in a circle. A link that leads
           // nowhere is kept, so that it is reported as a file that can't be read.
           let target = kind(of: path)
-          if target == .regular || target == nil { found.append(path.string) }
+          if target == .regular || target == nil { found.append(path.name) }
         default: break
         }
       }
@@ -222,6 +222,6 @@ struct ConfigurationFileSearch {
     guard let home = entry.home, !entry.settings.files.isEmpty else { return false }
     var relative = settings.absolute(path)
     return relative.removePrefix(home)
-      && entry.settings.files.contains { $0.matches(relative.string) }
+      && entry.settings.files.contains { $0.matches(relative.name) }
   }
 }

@@ -63,9 +63,9 @@ package struct FileRepairResult: Sendable {
 
   private mutating func write(_ bytes: [UInt8], over old: [UInt8], _ request: Request) {
     do {
-      let target = try ConfigurationFile(path: FilePath(file))
+      let target = try ConfigurationFile(path: FilePath(name: file))
       if target.realPath == request.daemonFile || target.realPath.starts(with: "/etc/pve") {
-        let path = target.path.string
+        let path = target.path.name
         let reason =
           "\"\(escaped(path))\" is the live configuration, and was not changed; fix a copy: "
           + "\(command: "corosync-edit lint --fix - <\(path) >NEW"), then run: corosync-edit apply "

@@ -48,7 +48,7 @@ package struct FilesToFormat {
   }
 
   private static func realPath(_ path: String) -> FilePath {
-    (try? BoundedFileSystem().resolve(FilePath(path))) ?? FilePath(path)
+    (try? BoundedFileSystem().resolve(FilePath(name: path))) ?? FilePath(name: path)
   }
 
   private static func isDirectory(_ path: String) -> Bool {
@@ -68,10 +68,10 @@ package struct FilesToFormat {
   /// The path for a diff: `patch` refuses a symbolic link, so it gets the file behind one.
   package static func pathForPatch(_ path: String) -> String {
     let files = BoundedFileSystem()
-    guard (try? files.status(at: FilePath(path)))?.kind == .symbolicLink,
-      var target = try? files.resolve(FilePath(path)), let here = try? files.resolve("."),
+    guard (try? files.status(at: FilePath(name: path)))?.kind == .symbolicLink,
+      var target = try? files.resolve(FilePath(name: path)), let here = try? files.resolve("."),
       target.removePrefix(here)
     else { return path }
-    return target.string
+    return target.name
   }
 }

@@ -7,7 +7,8 @@ package enum InputReader {
   /// The content of a configuration file, or of the standard input for `-`.
   package static func content(of path: String) throws -> [UInt8] {
     let bytes = try explainingErrors(path) {
-      path == "-" ? try FileReader.read(.standardInput) : try FileReader.readInTime(path)
+      path == "-"
+        ? try FileReader.read(.standardInput) : try FileReader.readInTime(at: FilePath(name: path))
     }
     return try withinLimit(bytes, of: path)
   }
@@ -24,7 +25,7 @@ package enum InputReader {
   package static func readIfPresent(_ path: String) throws -> [UInt8]? {
     try explainingErrors(path) {
       do {
-        return try FileReader.readInTime(path)
+        return try FileReader.readInTime(at: FilePath(name: path))
       } catch Errno.noSuchFileOrDirectory {
         return nil
       }
@@ -54,6 +55,10 @@ package enum InputReader {
       throw InputError(
         "\"\(escaped(path))\" has more than \(ConfigurationFile.sizeLimit >> 20) MiB, and is not read"
       )
+    } catch Errno.noSuchFileOrDirectory where path.contains("\u{FFFD}") {
+      // The arguments of a program arrive with this character in place of invalid bytes.
+      throw InputError(
+        "cannot read \"\(redacted(path))\": its name is not UTF-8; specify a directory above it")
     } catch let error as FileSystemError {
       throw InputError(error.description)
     } catch let error as Errno {

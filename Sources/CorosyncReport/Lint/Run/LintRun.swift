@@ -42,7 +42,7 @@ package struct LintRun: Sendable {
   ) throws {
     defaultLinter = linter
     settings = LintSettingsFinder(linter.ruleNames)
-    home = settings.absolute(baselineFile.map { FilePath($0).removingLastComponent() } ?? ".")
+    home = settings.absolute(baselineFile.map { FilePath(name: $0).removingLastComponent() } ?? ".")
     if let baselineFile {
       let stored = try Baseline(file: baselineFile)
       if stored == nil, needsBaseline, !updatesBaseline {
@@ -94,23 +94,29 @@ package struct LintRun: Sendable {
 
   /// The linter for a file, with the settings of its directory; throws if these can't be used.
   package func linter(for file: String) throws -> Linter {
-    let entry = settings.entry(for: LintSettingsFinder.folder(of: FilePath(file).string))
-    if let failure = entry.failure { throw InputError(failure) }
+    let entries = settings.entries(for: LintSettingsFinder.folder(of: FilePath(name: file).name))
+    if let failure = entries.last?.failure { throw InputError(failure) }
     var linter = defaultLinter
-    linter.options.apply(entry.settings)
+    var nearest = entries.first?.settings ?? LintSettings()
+    // Requirements are inherited. One that an inner file repeats is reported once.
+    for inherited in entries.dropFirst().flatMap(\.settings.requirements)
+    where !nearest.requirements.contains(where: inherited.hasSameCondition) {
+      nearest.requirements.append(inherited)
+    }
+    linter.options.apply(nearest)
     linter.options.apply(overrides)
     // An editor asks about any file that it opens, even an excluded one; no rule is selected then.
-    if file != "-", entry.home != nil, settings.excludes(FilePath(file)) {
+    if file != "-", !entries.isEmpty, settings.excludes(FilePath(name: file)) {
       linter.options.selected = []
     }
     return linter
   }
 
   private func source(_ file: String) throws -> LintSource {
-    var path = settings.absolute(FilePath(file))
+    var path = settings.absolute(FilePath(name: file))
     // The path of a file outside of `home` stays absolute.
     _ = path.removePrefix(home)
-    let identity = file == "-" ? file : path.string
+    let identity = file == "-" ? file : path.name
     let bytes = try InputReader.content(of: file)
     return LintSource(name: file, identity: identity, bytes: bytes)
   }
@@ -159,7 +165,7 @@ extension Baseline {
   fileprivate init?(file path: String) throws {
     guard let bytes = try InputReader.readIfPresent(path) else { return nil }
     do {
-      try self.init(parsing: String(decoding: bytes, as: UTF8.self))
+      try self.init(parsing: LintSettingsText.decoded(bytes))
     } catch {
       throw InputError("\(escaped(path)):\(error.line): \(error)")
     }
@@ -170,10 +176,10 @@ extension Baseline {
     let bytes = Array(text.utf8)
     do throws(StoreError) {
       do throws(StoreError) {
-        let file = try ConfigurationFile(path: FilePath(path))
+        let file = try ConfigurationFile(path: FilePath(name: path))
         return try file.replace(with: bytes, over: file.read()).map(\.description)
       } catch .call(let error) where error.errno == .noSuchFileOrDirectory {
-        try ConfigurationFile.make(FilePath(path), with: bytes, permissions: 0o644)
+        try ConfigurationFile.make(FilePath(name: path), with: bytes, permissions: 0o644)
         return []
       }
     } catch .call(let error) {

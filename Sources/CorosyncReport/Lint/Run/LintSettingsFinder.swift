@@ -40,7 +40,7 @@ final class LintSettingsFinder: Sendable {
     if let entry = known.withLock({ $0[folder] }) { return entry }
     var passed = [folder]
     var entry = FolderSettings()
-    var current = absolute(FilePath(folder)).string
+    var current = absolute(FilePath(name: folder)).name
     while true {
       passed.append(current)
       if let found = known.withLock({ $0[current] }) ?? read(in: current) {
@@ -60,21 +60,26 @@ final class LintSettingsFinder: Sendable {
   /// in.
   func excludes(_ path: FilePath) -> Bool {
     let path = absolute(path)
-    var folder = Self.folder(of: path.string)
-    while !folder.isEmpty {
-      let entry = entry(for: folder)
+    for entry in entries(for: Self.folder(of: path.name)) {
       var relative = path
-      // The search ends at settings that can't be read, since their file system may hang.
-      guard entry.failure == nil, let home = entry.home, relative.removePrefix(home) else { break }
+      guard let home = entry.home, relative.removePrefix(home) else { break }
       while !relative.isEmpty {
-        if entry.settings.excluded.contains(where: { $0.matches(relative.string) }) { return true }
+        if entry.settings.excluded.contains(where: { $0.matches(relative.name) }) { return true }
         relative.removeLastComponent()
       }
-      // Settings files further up in the repository can exclude the path too.
-      if isRepositoryTop(home.string) { break }
-      folder = Self.folder(of: home.string)
     }
     return false
+  }
+
+  /// Returns the settings files in and above a directory within its repository, the nearest first.
+  ///
+  /// The list ends with settings that can't be read, since their file system may hang.
+  func entries(for folder: String) -> [FolderSettings] {
+    let nearest = entry(for: folder)
+    guard let home = nearest.home?.name else { return [] }
+    let above = Self.folder(of: home)
+    let isLast = nearest.failure != nil || above.isEmpty || isRepositoryTop(home)
+    return isLast ? [nearest] : [nearest] + entries(for: above)
   }
 
   /// The path of the parent directory; empty for `/`, and for a name without a slash.
@@ -86,34 +91,34 @@ final class LintSettingsFinder: Sendable {
   /// Reads the settings file in a directory itself; nil if it has none.
   private func read(in folder: String) -> FolderSettings? {
     let path = folder == "/" ? "/\(LintSettings.fileName)" : "\(folder)/\(LintSettings.fileName)"
-    let names = try? BoundedFileSystem().names(in: FilePath(folder)).map(\.string)
+    let names = try? BoundedFileSystem().names(in: FilePath(name: folder)).map(\.string)
     if let other = misnamedFile(in: folder, among: names ?? []) {
       let failure =
         "\"\(escaped(other))\" is ignored; move the settings to a file named "
         + "\"\(LintSettings.fileName)\", as \"key: value\" lines"
-      return FolderSettings(home: FilePath(folder), failure: failure)
+      return FolderSettings(home: FilePath(name: folder), failure: failure)
     }
     // `names` is nil if the folder can't be listed; it may still have the file then.
     if let names, !names.contains(LintSettings.fileName) { return nil }
     do {
       guard let bytes = try InputReader.readIfPresent(path) else { return nil }
       return FolderSettings(
-        settings: try LintSettings(parsing: bytes, ruleNames), home: FilePath(folder))
+        settings: try LintSettings(parsing: bytes, ruleNames), home: FilePath(name: folder))
     } catch let error as LintSettingsError {
       return FolderSettings(
-        home: FilePath(folder), failure: "\(escaped(path)):\(error.line): \(error)")
+        home: FilePath(name: folder), failure: "\(escaped(path)):\(error.line): \(error)")
     } catch {
-      return FolderSettings(home: FilePath(folder), failure: "\(error)")
+      return FolderSettings(home: FilePath(name: folder), failure: "\(error)")
     }
   }
 
   /// The path of a file that was meant as a settings file, but has another name; nil if none has.
   private func misnamedFile(in folder: String, among names: [String]) -> String? {
-    let paths = names.filter(Self.isNearName).map { FilePath(folder).appending($0).string }
+    let paths = names.filter(Self.isNearName).map { FilePath(name: folder).appending($0).name }
     return paths.sorted().first { path in
       guard let bytes = try? InputReader.readIfPresent(path) else { return false }
-      let isBaseline = bytes.starts(with: Baseline.header.utf8)
-      return !isBaseline
+      let isBaseline = LintSettingsText.lines(of: bytes).first { !$0.isEmpty }?.has(Baseline.header)
+      return isBaseline != true
     }
   }
 
@@ -126,7 +131,7 @@ final class LintSettingsFinder: Sendable {
   }
 
   private func isRepositoryTop(_ folder: String) -> Bool {
-    (try? BoundedFileSystem().status(at: FilePath("\(folder)/.git"))) != nil
+    (try? BoundedFileSystem().status(at: FilePath(name: "\(folder)/.git"))) != nil
   }
 
   /// A path from the root, without `.` and `..`.

@@ -26,12 +26,12 @@ package struct RepositorySettings: Sendable {
   private func settings(of file: String) -> LintSettings {
     let entry = entry(for: file)
     guard entry.failure != nil, let path = entry.home?.appending(LintSettings.fileName),
-      let bytes = try? InputReader.readIfPresent(path.string)
+      let bytes = try? InputReader.readIfPresent(path.name)
     else { return entry.settings }
     return LintSettings(validLinesOf: bytes)
   }
 
   private func entry(for file: String) -> LintSettingsFinder.FolderSettings {
-    finder.entry(for: LintSettingsFinder.folder(of: FilePath(file).string))
+    finder.entry(for: LintSettingsFinder.folder(of: FilePath(name: file).name))
   }
 }

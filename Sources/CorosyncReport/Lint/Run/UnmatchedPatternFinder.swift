@@ -15,15 +15,15 @@ enum UnmatchedPatternFinder {
       let names = (try? fileSystem.names(in: home.pushing(directory))) ?? []
       for name in names {
         let path = directory.appending(name)
-        excluded.removeAll { $0.matches(path.string) }
+        excluded.removeAll { $0.matches(path.name) }
         if (try? fileSystem.status(at: home.pushing(path)))?.kind != .directory {
-          files.removeAll { $0.matches(path.string) }
+          files.removeAll { $0.matches(path.name) }
         } else if name != ".git" {
           waiting.append(path)
         }
       }
     }
-    let place = escaped(home.appending(LintSettings.fileName).string)
+    let place = escaped(home.appending(LintSettings.fileName).name)
     return files.map { "\(place): \"\(escaped($0.text))\" in \"files\" matches no file" }
       + excluded.map { "\(place): \"\(escaped($0.text))\" in \"exclude\" matches nothing" }
   }
