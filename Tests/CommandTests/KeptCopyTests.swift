@@ -19,6 +19,25 @@ import Testing
     try CommandFile.names(in: "\(bench.state)/candidates")
   }
 
+  @Test func `the refused copy of an earlier release can be corrected and applied`() throws {
+    let place = Repository.path("Tests/Records/6/kept-copy")
+    let bench = try CommandBench(CommandFile.text("\(place)/corosync.conf"))
+    try #require(try CommandProcess.run(["cp", "-r", "\(place)/state", bench.state]).status == 0)
+    try #require(try CommandProcess.run(["chmod", "-R", "go=", bench.state]).status == 0)
+    let name = try #require(try CommandFile.names(in: "\(bench.state)/candidates").first)
+    let folder = "state/candidates/\(name)"
+    #expect(try CommandFile.text(bench.folder["\(folder)/.live"]) == "/etc/corosync/corosync.conf")
+    try bench.folder.write("\(folder)/.live", bench.live)
+    let copy = bench.folder["\(folder)/corosync.conf"]
+    #expect(try bench.run("status").output.contains("was refused, and is saved in: \(copy)"))
+
+    #expect(try bench.run("set", "totem.token", "5000", "--yes").status == 0)
+    let base = try CommandFile.text("\(copy).base")
+    try bench.folder.write("\(folder)/corosync.conf", base.replacing("hires", with: "on"))
+    #expect(try bench.run("apply", "--merge", copy, "--yes").status == 0)
+    #expect(try bench.text().contains("token: 5000") && bench.text().contains("timestamp: on"))
+  }
+
   @Test func `a copy takes one line, and is dropped once its changes are live`() throws {
     #expect(try edit("s/3000/5000/", "--dry-run").status == 0)
     #expect(try linesInStatus().count == 1)

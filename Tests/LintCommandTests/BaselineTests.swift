@@ -19,6 +19,20 @@ struct BaselineTests {
     #expect(try decode([FindingDocument].self, result).map(\.file) == ["b/corosync.conf"])
   }
 
+  @Test func theBaselineOfAnEarlierReleaseStillCoversItsFindings() throws {
+    let bench = try LintBench()
+    for name in ["baseline.txt", "corosync.conf", "clusters/corosync.conf"] {
+      try bench.write(name, CommandFile.read(Repository.path("Tests/Records/6/baseline/\(name)")))
+    }
+    func rules(_ result: CommandResult) throws -> Set<String> {
+      Set(try decode([FindingDocument].self, result).map(\.rule))
+    }
+    let recorded: Set = ["copies-differ", "duplicate-node-id", "unknown-key"]
+    #expect(try rules(bench.lint("--format", "json", ".")).isSuperset(of: recorded))
+    let result = try bench.lint("--baseline", "baseline.txt", "--format", "json", ".")
+    #expect(try rules(result).isDisjoint(with: recorded), "\(result)")
+  }
+
   @Test func anExistingBaselineIsUpdatedOnlyOnRequest() throws {
     let bench = try LintBench()
     try bench.write("corosync.conf", goodFile)

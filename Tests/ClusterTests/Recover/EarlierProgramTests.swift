@@ -87,6 +87,24 @@ import Testing
     }
   }
 
+  /// The dead link works again, and the deadline is long past.
+  @Test func aHeldChange() throws {
+    let lab = try lab("6/held", [])
+    defer { lab.takeDown() }
+    let printed = try lab.edit("recover")
+    try lab.expectOneCluster(ClusterTests.nodes, "\(printed)")
+    #expect(try addresses(in: lab.commonFile()) == ["10.10.0.1", "10.10.0.2", "10.10.0.3"])
+    try lab.require("corosync-edit recover", prints: "no interrupted change found")
+  }
+
+  @Test func aRestartThatAReloadHasHidden() throws {
+    let place = Repository.path("Tests/Records/6/started")
+    let lab = try LabCluster.withSSH(file: CommandFile.text("\(place)/corosync.conf"))
+    defer { lab.takeDown() }
+    try lab.require("umask 077 && cp -r '\(place)/state' /var/lib/corosync-edit")
+    try lab.require("corosync-edit verify", status: 1, prints: "quorum.wait_for_all")
+  }
+
   @Test(.needsPmxcfs)
   func aSeparation() throws {
     let lab = try lab("4/separation", ["--like-hosts"])

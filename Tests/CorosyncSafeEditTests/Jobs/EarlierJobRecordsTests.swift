@@ -83,7 +83,21 @@ struct EarlierJobRecordsTests {
     "5/device-timeout",
   ])
   func everyFieldIsRead(ofCluster name: String) throws {
-    let path = Repository.path("Tests/Records/\(name)/uno/state/job/record")
+    try expectEveryField(ofRecordIn: "\(name)/uno")
+  }
+
+  @Test func everyFieldOfPacemakersStateIsRead() throws {
+    try expectEveryField(ofRecordIn: "6/restart-pacemaker")
+    let bench = try TwinBench(records: "6/restart-pacemaker")
+    let snapshot = try #require(try jobFolder(of: bench).pacemakerSnapshot())
+    let stored = try CommandFile.read(bench.folder["state/job/pacemaker"])
+    #expect(try JSONFields(of: Data(stored)).missing(in: snapshot) == [])
+    #expect(snapshot.pending?.contains { $0.key.name == "rack" && $0.value == "4" } == true)
+    #expect(!snapshot.forecast.current.isEmpty)
+  }
+
+  private func expectEveryField(ofRecordIn folder: String) throws {
+    let path = Repository.path("Tests/Records/\(folder)/state/job/record")
     let stored = Data(try CommandFile.read(path))
     let record = try JSONDecoder().decode(JobRecord.self, from: stored)
     #expect(try JSONFields(of: stored).missing(in: record) == [])
