@@ -193,8 +193,8 @@ import Testing
       + [16, 0, 6, 0, 255, 255, 255, 255, 32, 0, 4, 0, 255, 255, 255, 255]
     var expected = list
     expected[14] = 4
-    #expect(FileAttributeCopier.restrictingGroup(inList: list) == expected)
-    #expect(FileAttributeCopier.restrictingGroup(inList: [2, 0, 0]) == [2, 0, 0])
+    #expect(AccessControlList(bytes: list).restrictingGroup.bytes == expected)
+    #expect(AccessControlList(bytes: [2, 0, 0]).restrictingGroup.bytes == [2, 0, 0])
   }
 
   @Test func aFileOfTheTemporaryNameIsNeitherUsedNorRemoved() throws {

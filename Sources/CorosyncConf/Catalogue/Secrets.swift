@@ -205,3 +205,22 @@ extension ConfigurationPath {
   /// The path for a message; a typed path or a selector can have a secret in it.
   package var label: String { Secrets.hidden(inValue: description) }
 }
+
+// MARK: Files that get a secret
+
+extension Secrets {
+  /// True if a content has a secret that the content before it lacks; `old` is empty for a new file.
+  ///
+  /// The plain words of a comment are no secret here, and neither is one that is hidden already.
+  package static func areAdded(by new: [UInt8], to old: [UInt8] = []) -> Bool {
+    let words = wordsOfSecrets(in: new)
+    return !words.isEmpty && !words.isSubset(of: wordsOfSecrets(in: old))
+  }
+
+  private static func wordsOfSecrets(in bytes: [UInt8]) -> Set<ArraySlice<UInt8>> {
+    let readable = SecretInFile.all(in: bytes).filter { secret in
+      !bytes[secret.range].starts(with: replacement.utf8)
+    }
+    return Set(readable.flatMap(\.parts).flatMap { part in part.split { $0 <= .space } })
+  }
+}

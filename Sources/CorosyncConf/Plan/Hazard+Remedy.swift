@@ -68,8 +68,8 @@ extension Hazard.ID {
 
   var concernsStart: Bool {
     switch self {
-    case .addressNotHere, .consensusTooShort, .deviceCertificateOutdated, .keyNotRead,
-      .neverQuorate, .noNodeCanFail, .nodeLosesGuests, .splitBrain:
+    case .addressNotHere, .consensusTooShort, .deviceCertificateOutdated, .keyExposedOnProxmox,
+      .keyNotRead, .neverQuorate, .noNodeCanFail, .nodeLosesGuests, .splitBrain:
       true
     default: isAddedMistake
     }

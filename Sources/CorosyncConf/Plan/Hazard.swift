@@ -90,7 +90,7 @@ public struct HazardRuleSet: Sendable {
     LinkAddressChangedHazard.self, LinkTransportChangedHazard.self,
     RefusedWithRunningValueHazard.self,
     KeyFileUnusableHazard.self, UidgidFileInvalidHazard.self, AddressNotHereHazard.self,
-    LinkAddressUnusableHazard.self,
+    LinkAddressUnusableHazard.self, KeyExposedOnProxmoxHazard.self,
     NodeIDChangedHazard.self, NodeListRemovedHazard.self, NodeUnrecognisableHazard.self,
     NodeNameRepeatedHazard.self, NodeRenamedHazard.self, LocalNodeRemovedHazard.self,
     MemberRemovedHazard.self, NodeIdentityChangedHazard.self, KnetPluginMissingHazard.self,

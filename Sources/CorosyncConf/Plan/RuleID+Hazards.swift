@@ -16,6 +16,7 @@ extension RuleID {
   package static let encryptionSwitchedOn: RuleID = "encryption-switched-on"
   package static let fullStopNeeded: RuleID = "full-stop-needed"
   package static let hashWithoutCipher: RuleID = "hash-without-cipher"
+  package static let keyExposedOnProxmox: RuleID = "key-exposed-on-proxmox"
   package static let keyFileUnusable: RuleID = "key-file-unusable"
   package static let keyNotRead: RuleID = "key-not-read"
   package static let knetPluginMissing: RuleID = "knet-plugin-missing"

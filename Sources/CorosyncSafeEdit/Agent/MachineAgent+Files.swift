@@ -109,11 +109,7 @@ extension MachineAgent {
         permissions: hasInlineKey ? 0o600 : 0o644, access: access)
       return []
     }
-    if let access {
-      try files.setAccess(access, at: path)
-    } else if hasInlineKey {
-      try files.makePrivate(path)
-    }
+    if let access { try files.setAccess(access, at: path) }
     return try replaceConfiguration(with: bytes, command: new.command)
   }
 

@@ -105,6 +105,18 @@ public struct Snapshot: Hashable, Sendable {
 struct SnapshotWithAttributes {
   var snapshot: Snapshot
   var attributes: [ExtendedAttribute: [UInt8]] = [:]
+
+  /// The same file without permissions for other users, in its mode and in its ACL.
+  var closedToOthers: SnapshotWithAttributes {
+    var status = snapshot.status
+    status.permissions &= ~FileAccess.ofOthers
+    var closed = self
+    closed.snapshot = Snapshot(path: snapshot.path, bytes: snapshot.bytes, status: status)
+    closed.attributes[.accessControlList] = attributes[.accessControlList].map { list in
+      AccessControlList(bytes: list).limiting(.others, to: 0).bytes
+    }
+    return closed
+  }
 }
 
 // MARK: Files that no running daemon uses
@@ -114,7 +126,8 @@ extension ConfigurationFile {
   ///
   /// Use this only for files that no running daemon uses, and ``ConfigurationStore`` for all
   /// others. The new content is written to disk first, and then replaces the old one atomically.
-  /// The file keeps its owner, mode, ACL and label.
+  /// The file keeps its owner, mode, ACL and label, except that other users lose their permissions
+  /// if it gets a secret.
   ///
   /// - Parameters:
   ///   - bytes: The new content.
@@ -140,7 +153,8 @@ extension ConfigurationFile {
   /// - Parameters:
   ///   - path: The path of the new file; nothing may exist there yet.
   ///   - bytes: The content.
-  ///   - permissions: The permission bits of the file; the umask of the process is applied.
+  ///   - permissions: The permission bits of the file; the umask of the process is applied. If the
+  ///     content has a secret, other users get no permissions.
   ///   - fileSystem: The file system of the file.
   /// - Throws: ``StoreError/call(_:)``, with `EEXIST` if something is there already.
   public static func make(
@@ -158,8 +172,7 @@ extension ConfigurationFile {
       target: target, temporary: folder.path.appending(temporaryName),
       fileSystem: fileSystem.staying(in: folder))
     do throws(FileSystemError) {
-      let prepared = try replacement.prepare(
-        bytes, like: nil, for: .making(permissions: permissions))
+      let prepared = try replacement.prepare(bytes, like: nil, permissions: permissions)
       defer { fileSystem.close(prepared.file) }
       try replacement.fileSystem.place(replacement.temporary, at: target)
     } catch {

@@ -1,3 +1,4 @@
+import CorosyncConf
 import SystemPackage
 
 /// The safe way to replace a file: the new content is written to a temporary file beside it, which
@@ -25,13 +26,18 @@ struct AtomicFileReplacement {
   /// Writes the content beside the target and waits until it is on the disk.
   ///
   /// Removes the temporary files that killed programs have left for the same target. The new file
-  /// gets the owner, mode, ACL and label of `live`, and the caller closes it. If this throws, a
-  /// part of the file can be left.
+  /// gets the owner, mode, ACL and label of `live`, or without that `permissions`, and the caller
+  /// closes it. If this throws, a part of the file can be left.
+  ///
+  /// If the content brings a secret into the file, other users get no permissions.
   func prepare(
-    _ bytes: [UInt8], like live: SnapshotWithAttributes?, for purpose: OpenPurpose = .creating
+    _ bytes: [UInt8], like live: SnapshotWithAttributes?, permissions: UInt32? = nil
   ) throws(FileSystemError) -> PreparedFile {
     removeAbandoned()
-    let file = try fileSystem.open(temporary, for: purpose)
+    let getsSecret = Secrets.areAdded(by: bytes, to: live?.snapshot.bytes ?? [])
+    let withheld = getsSecret ? FileAccess.ofOthers : 0
+    let purpose = permissions.map { OpenPurpose.making(permissions: $0 & ~withheld) }
+    let file = try fileSystem.open(temporary, for: purpose ?? .creating)
     // A failure does no harm: if locks don't work, other programs never take the file for
     // abandoned.
     _ = try? fileSystem.tryLock(file, shared: false)
@@ -39,7 +45,8 @@ struct AtomicFileReplacement {
       try fileSystem.writeAll(bytes, to: file)
       var lost: [LostAttribute] = []
       if let live {
-        lost = try FileAttributeCopier(live: live, file: file, fileSystem: fileSystem).keep()
+        let model = getsSecret ? live.closedToOthers : live
+        lost = try FileAttributeCopier(live: model, file: file, fileSystem: fileSystem).keep()
       }
       try fileSystem.synchronize(file)
       return PreparedFile(file: file, lost: lost)

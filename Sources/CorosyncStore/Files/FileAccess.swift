@@ -12,8 +12,11 @@ package struct FileAccess: Hashable, Sendable {
     self.permissions = permissions
   }
 
+  /// The permission bits of the users who are neither the owner nor in the group.
+  package static let ofOthers: UInt32 = 0o007
+
   /// The same access if it suits a file with a secret; nil if it lets everybody in.
-  package var forSecret: FileAccess? { permissions & 0o007 == 0 ? self : nil }
+  package var forSecret: FileAccess? { permissions & Self.ofOthers == 0 ? self : nil }
 }
 
 extension FileSystem {

@@ -53,27 +53,6 @@ struct FileAttributeCopier {
     return permissions & (allButGroup | allowedForGroup)
   }
 
-  /// An access control list in which the owning group has no more permissions than all other users.
-  ///
-  /// The list has the kernel's format (`linux/posix_acl_xattr.h`): a version of 4 bytes, and then
-  /// entries of 8 bytes with the kind of entry, its permissions and an id.
-  static func restrictingGroup(inList list: [UInt8]) -> [UInt8] {
-    let owningGroup: UInt8 = 0x04
-    let others: UInt8 = 0x20
-    let versionSize = 4
-    let entrySize = 8
-    // The offsets at which whole entries begin.
-    let entries = stride(from: versionSize, through: list.count - entrySize, by: entrySize)
-    let permissionsOffset = 2
-    let entryOfOthers = entries.first { list[$0] == others }
-    let allowed = entryOfOthers.map { list[$0 + permissionsOffset] } ?? 0
-    var list = list
-    for entry in entries where list[entry] == owningGroup {
-      list[entry + permissionsOffset] &= allowed
-    }
-    return list
-  }
-
   /// Sets the owner and the group as far as the user is allowed to; returns the ids that the file
   /// has afterwards.
   private func keepOwner() throws(FileSystemError) -> (user: UInt32, group: UInt32) {
@@ -96,7 +75,7 @@ struct FileAttributeCopier {
       try fileSystem.remove(.accessControlList, from: file)
       return true
     }
-    let new = isRestricted ? Self.restrictingGroup(inList: list) : list
+    let new = isRestricted ? AccessControlList(bytes: list).restrictingGroup.bytes : list
     let isKept = try isAllowed(fileSystem.set(.accessControlList, to: new, in: file))
     if !isKept { try fileSystem.remove(.accessControlList, from: file) }
     return isKept

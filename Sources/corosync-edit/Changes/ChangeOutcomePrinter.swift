@@ -100,6 +100,7 @@ struct ChangeOutcomePrinter: Sendable {
     // The file is not in place yet, so its warnings are shown now.
     var composer = PlanComposer()
     composer.outputPath = path == "-" ? "<stdout>" : path
+    composer.onlyPrints = path == "-"
     composer.additions = self.composer.additions
     var plan = composer.plan(of: outcome.edit)
     plan.afterwards = []

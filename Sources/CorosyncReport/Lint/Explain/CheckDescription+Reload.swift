@@ -86,6 +86,12 @@ extension CheckDescription {
       .encryptionSwitchedOn,
       "Nodes that are offline or have no key are cut off."),
     CheckDescription(
+      .keyExposedOnProxmox,
+      """
+      On Proxmox VE, totem.key is added to the file. pmxcfs writes each node's local copy with mode \
+      0644, so every user could read the cluster's key. Keep the key in a key file.
+      """),
+    CheckDescription(
       .keyNotRead,
       """
       corosync ignores the new key, because it is unknown or in the wrong section. Other programs \

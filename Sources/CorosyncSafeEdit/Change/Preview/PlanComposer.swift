@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncStore
+import SystemPackage
 
 /// Puts a checked change of the file into the words of a plan.
 ///
@@ -16,6 +17,9 @@ package struct PlanComposer: Sendable {
 
   /// True if the command would accept `--restart`.
   package var offersRestart = false
+
+  /// True if the new content is printed, and no file gets it.
+  package var onlyPrints = false
 
   /// True if the file stays as it is, and is only loaded.
   package var onlyReloads = false
@@ -74,6 +78,9 @@ package struct PlanComposer: Sendable {
     }
     plan.effects = list.effects
     plan.configVersion = edit.finalVersion
+    if !onlyPrints, edit.closesFileToOthers {
+      plan.notes.append("the file gets a secret, so only its owner and group keep access to it")
+    }
     let remarks = EditRemarks(
       edit: edit, findingText: findingText(of: edit), isOwnText: source != nil)
     return plan.adding(remarks.plan)
@@ -186,6 +193,15 @@ package struct PlanComposer: Sendable {
 }
 
 extension PreparedEdit {
+  /// True if other users lose their permissions for the file, here or perhaps on another node.
+  fileprivate var closesFileToOthers: Bool {
+    // pmxcfs sets the modes itself.
+    if snapshot.path.starts(with: Pmxcfs().root) { return false }
+    let isOpenHere = snapshot.status.permissions & FileAccess.ofOthers != 0
+    let mayBeOpen = isOpenHere || delivery != .oneFile
+    return mayBeOpen && Secrets.areAdded(by: bytes, to: snapshot.bytes)
+  }
+
   /// The plan of the change; it is complete when an observer is asked, and in an outcome.
   public var preview: ChangePreview { ChangePreview(planOfJob ?? PlanComposer().plan(of: self)) }
 }
