@@ -66,8 +66,8 @@ let package = Package(
     .target(
       name: "CorosyncConfExports",
       dependencies: [
-        "CCorosyncConf", "COldGlibc", "CorosyncConf", "CorosyncReport", "CorosyncStore",
-        .product(name: "SystemPackage", package: "swift-system"),
+        "CCorosyncConf", "COldGlibc", "CorosyncConf", "CorosyncReport", "CorosyncRuntime",
+        "CorosyncStore", .product(name: "SystemPackage", package: "swift-system"),
       ]),
     .testTarget(
       name: "SharedLibraryTests", dependencies: ["TestSupport", "corosync-edit"],

@@ -65,7 +65,10 @@ typedef enum corosync_conf_status {
   COROSYNC_CONF_TOO_LARGE = 2,
   /* The document does not have the key. */
   COROSYNC_CONF_NOT_FOUND = 3,
-  /* A change would add a mistake, a path matches several sections, or corosync can't read the text. */
+  /*
+   * A change would add a mistake, a path matches several sections, corosync can't read the text, or a
+   * running cluster uses the file.
+   */
   COROSYNC_CONF_REFUSED = 4,
   /* A file could not be read or written. */
   COROSYNC_CONF_FILE_ERROR = 5
@@ -113,11 +116,15 @@ corosync_conf_status corosync_conf_print(const corosync_conf_document *document,
                                          size_t *length, corosync_conf_error **error);
 
 /*
- * Writes the content to a file that no running corosync uses, so that nobody ever sees half of it.
+ * Writes the content to a file, so that nobody ever sees half of it.
  *
- * An existing file is replaced atomically, and keeps its owner, mode, ACL and label; symbolic links are
- * followed, and a file with several hard links is refused. A new file gets the mode 0644, or 0600 if
- * the content has a secret. After COROSYNC_CONF_FILE_ERROR, the message says if the file was written.
+ * The file of a running corosync and the shared file of Proxmox VE are COROSYNC_CONF_REFUSED; pass the
+ * content to "corosync-edit apply -" instead.
+ *
+ * An existing file is replaced atomically, and keeps its owner, mode, ACL and label, except that other
+ * users lose their permissions if it gets a secret. Symbolic links are followed, and a file with several
+ * hard links is refused. A new file gets the mode 0644, or 0600 if the content has a secret. After
+ * COROSYNC_CONF_FILE_ERROR, the message says if the file was written.
  */
 corosync_conf_status corosync_conf_save(const corosync_conf_document *document, const char *file,
                                         corosync_conf_error **error);
@@ -282,6 +289,9 @@ const char *corosync_conf_error_message(const corosync_conf_error *error);
  * array may be empty. Returns NULL for NULL. The error owns the text.
  */
 const char *corosync_conf_error_findings(const corosync_conf_error *error);
+
+/* Returns the errno that has kept a file from being written, such as EACCES; 0 if there is none. */
+int corosync_conf_error_errno(const corosync_conf_error *error);
 
 void corosync_conf_error_free(corosync_conf_error *error);
 

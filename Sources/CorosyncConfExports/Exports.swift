@@ -191,6 +191,11 @@ public func corosync_conf_error_findings(_ error: OpaquePointer?) -> UnsafePoint
 }
 
 @c @implementation
+public func corosync_conf_error_errno(_ error: OpaquePointer?) -> CInt {
+  ReportedError.behind(error)?.errno ?? 0
+}
+
+@c @implementation
 public func corosync_conf_error_free(_ error: OpaquePointer?) {
   ReportedError.release(error)
 }

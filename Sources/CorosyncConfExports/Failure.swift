@@ -11,6 +11,9 @@ struct Failure: Error {
 
   var findings: [LintFinding] = []
 
+  /// The error number of the system behind a file error; 0 if there is none.
+  var errno: CInt = 0
+
   static let tooLarge = Failure(
     status: COROSYNC_CONF_TOO_LARGE,
     message: "the content has \(FileSizeLimit.excess), which is too much for a configuration")

@@ -35,8 +35,10 @@ func returningText(
 final class ReportedError: HandleObject {
   let message: UnsafeMutablePointer<CChar>
   let findings: UnsafeMutablePointer<CChar>
+  let errno: CInt
 
   fileprivate init(_ failure: Failure) {
+    errno = failure.errno
     message = allocatedText(Array(printable(failure.message, asOneLine: true).utf8))
     // The message must reach the caller even if the findings can't.
     let json = try? CommandJSON.findings(failure.findings)

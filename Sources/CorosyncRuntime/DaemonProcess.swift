@@ -5,6 +5,9 @@ import CorosyncStore
 /// Corosync's sockets are abstract and belong to a network namespace, so containers and test
 /// clusters on one machine each have their own daemon.
 public struct DaemonProcess: Hashable, Sendable {
+  /// The file that the daemon reads without `-c`.
+  package static let defaultFile = "/etc/corosync/corosync.conf"
+
   /// The id of the process.
   public let processID: Int32
 

@@ -4,17 +4,19 @@ from __future__ import annotations
 
 import json
 import re
+import threading
 import warnings
 from ctypes import c_bool, c_char_p, c_void_p
 from ipaddress import IPv4Address, IPv6Address
 from itertools import islice
-from os import PathLike, fspath
+from os import PathLike, fsdecode, fspath
 from typing import Any, Iterable, Iterator, Mapping, Sequence, TypeVar, overload
 
 from . import _library
 from ._arguments import Converter, address_text
 from ._cluster import Cluster, Device, Link, Node, decode_cluster
 from ._errors import NotFoundError, RefusedError
+from ._files import KnownFiles
 from ._findings import Finding, decode_findings
 from ._operations import _Operations
 from ._parameters import naming_parameters, places_of_cluster, places_of_options
@@ -22,12 +24,14 @@ from ._types import Address, Value
 
 _Default = TypeVar("_Default")
 
-# The library refuses more bytes or paths than these, so one more is all that has to be read.
-_SIZE_LIMIT = 1 << 20
+# The library refuses more paths than these, so one more is all that has to be read.
 _PATH_LIMIT = 20_000
 
 # One line with a slash or ".conf", and with none of the syntax of corosync.conf.
 _FILE_NAME = re.compile(r"(?=.*(/|\.conf))[^\n{}:#]+")
+
+# Threads that share a document must not take each other's saves for foreign changes.
+_saving = threading.Lock()
 
 
 class Document(_Operations):
@@ -55,6 +59,7 @@ class Document(_Operations):
         A path object is read, which can raise OSError; a str is content, never a file name. release
         is the version of corosync whose rules apply, such as "3.1.7"; None for the newest.
         """
+        self._files = KnownFiles()
         if isinstance(data, str):
             if _FILE_NAME.fullmatch(data):
                 warnings.warn(
@@ -64,8 +69,7 @@ class Document(_Operations):
                 )
             data = data.encode("utf-8", "surrogateescape")
         elif isinstance(data, PathLike):
-            with open(data, "rb") as file:
-                data = file.read(_SIZE_LIMIT + 1)
+            data = self._files.read(fsdecode(data))
         elif not isinstance(data, bytes):
             data = memoryview(data).tobytes()
         version = None if release is None else _library.string(release, "release")
@@ -112,6 +116,7 @@ class Document(_Operations):
         text = _library.json_argument(cluster)
         version = None if release is None else _library.string(release, "release")
         document = cls.__new__(cls)
+        document._files = KnownFiles()
         document._release = release
         document._keeps_version = keep_config_version
         document._profile = profile
@@ -134,7 +139,11 @@ class Document(_Operations):
 
     def __reduce__(self) -> tuple[Any, ...]:
         """Gives a copy a handle of its own, with copy and with pickle."""
-        state = {"keep_config_version": self._keeps_version, "profile": self._profile}
+        state = {
+            "keep_config_version": self._keeps_version,
+            "profile": self._profile,
+            "_files": self._files.copy(),
+        }
         return type(self), (bytes(self), self._release), (None, state)
 
     def __repr__(self) -> str:
@@ -262,12 +271,21 @@ class Document(_Operations):
         return changed.value
 
     def save(self, path: str | PathLike[str]) -> None:
-        """Writes the content to a file that no running corosync uses; can raise OSError.
+        """Writes the content to a file; can raise OSError, or the subclass for its errno.
 
-        An existing file is replaced atomically, and keeps its owner, mode, ACL and label. A new one
-        gets the mode 0644, or 0600 if the content has a secret.
+        Raises RefusedError for the file of a running cluster, and for a file that has changed since
+        this document read or last saved it.
+
+        An existing file is replaced atomically, and keeps its owner, mode, ACL and label, except that
+        other users lose their permissions if it gets a secret. A new one gets the mode 0644, or 0600
+        if the content has a secret.
         """
-        _library.call(_library.save, self._handle, _library.string(fspath(path), "file name"))
+        name = _library.string(fspath(path), "file name")
+        with _saving:
+            # Another thread may change this document meanwhile.
+            saved = Document(bytes(self), self._release)
+            with self._files.replacing(fspath(path), bytes(saved)):
+                _library.call(_library.save, saved._handle, name)
 
     def show(self) -> dict[str, Any]:
         """All keys and the values in effect, as "corosync-edit show --format json" prints them."""

@@ -34,4 +34,7 @@ class NotFoundError(Error, KeyError):
 
 
 class RefusedError(Error):
-    """A change would add a mistake, a path is ambiguous, or corosync can't read the text."""
+    """A change would add a mistake, a path is ambiguous, or corosync can't read the text.
+
+    Or save() would replace the file of a running cluster, or somebody else's change.
+    """

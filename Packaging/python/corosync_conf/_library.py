@@ -56,6 +56,7 @@ diff = _function("diff", c_int, c_void_p, c_char_p, c_void_p, c_char_p, _Result,
 _text_free = _function("text_free", None, c_void_p)
 _error_message = _function("error_message", c_char_p, c_void_p)
 _error_findings = _function("error_findings", c_char_p, c_void_p)
+_error_errno = _function("error_errno", c_int, c_void_p)
 _error_free = _function("error_free", None, c_void_p)
 
 
@@ -68,10 +69,12 @@ def call(function: Callable[..., int], *arguments: object) -> None:
     try:
         message = _error_message(error).decode()
         findings = decode_findings(_error_findings(error))
+        errno = _error_errno(error)
     finally:
         _error_free(error)
     if status == _FILE_ERROR:
-        raise OSError(message)
+        # Given an errno, OSError makes an instance of the subclass for it.
+        raise OSError(errno, message) if errno else OSError(message)
     raise _ERRORS.get(status, Error)(message, findings)
 
 

@@ -1,6 +1,7 @@
 public import ArgumentParser
 public import CorosyncConf
 import CorosyncReport
+import CorosyncRuntime
 import CorosyncSafeEdit
 import CorosyncStore
 import SystemPackage
@@ -116,19 +117,12 @@ struct FmtCommand: CommandWithConsole {
   }
 
   /// The reason why the file may not be written directly; nil if it may.
-  ///
-  /// A file that corosync uses has to be loaded after each change, and the cluster has to be seen
-  /// to run it.
   private func reasonNotToWrite(_ file: ConfigurationFile) throws(StoreError) -> String? {
-    let path = escaped(file.path.string)
+    guard let use = try LiveFileUse(of: file.realPath) else { return nil }
     let advice =
       "lay out a copy with \"\(command: "corosync-edit fmt - <\(file.path) >NEW")\" and put it in place with "
       + "\"\(command: "corosync-edit apply NEW --file \(file.path)")\""
-    if try ConfigurationBackend(holding: file.realPath, in: LocalFileSystem()).distributes {
-      return "\"\(path)\" is distributed to every node, which needs a new config_version; \(advice)"
-    }
-    guard LocalDaemonProcess.find()?.uses(file) == true else { return nil }
-    return "\"\(path)\" is the file of the running corosync; \(advice)"
+    return "\"\(escaped(file.path.string))\" \(use); \(advice)"
   }
 }
 

@@ -1,6 +1,7 @@
 // Passes NULL, invalid UTF-8 and input past the limits to every function.
 
 #define _POSIX_C_SOURCE 200809L
+#include <errno.h>
 #include <pthread.h>
 #include <signal.h>
 #include <stdint.h>
@@ -37,6 +38,9 @@ static void pass_null(void) {
   FAILS(INVALID, corosync_conf_save(NULL, "/dev/null/corosync.conf", &error));
   FAILS(INVALID, corosync_conf_save(document, NULL, &error));
   FAILS(FILE_ERROR, corosync_conf_save(document, "/dev/null/corosync.conf", &error));
+  CHECK(corosync_conf_save(document, "/dev/null/corosync.conf", &error) != COROSYNC_CONF_OK);
+  CHECK(corosync_conf_error_errno(error) == ENOTDIR && corosync_conf_error_errno(NULL) == 0);
+  corosync_conf_error_free(error);
   FAILS(INVALID, corosync_conf_get(NULL, "totem.token", &text, NULL, &error));
   FAILS(INVALID, corosync_conf_get(document, NULL, &text, NULL, &error));
   FAILS(INVALID, corosync_conf_get(document, "totem.token", NULL, NULL, &error));

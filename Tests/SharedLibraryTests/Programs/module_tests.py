@@ -2,12 +2,14 @@
 
 import copy
 import dataclasses
+import errno
 import os
 import pickle
 import sys
 import tempfile
 import unittest
 import warnings
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from corosync_conf import (
@@ -61,6 +63,75 @@ class SaveTests(unittest.TestCase):
             with self.assertRaises(OSError):
                 Document(EXAMPLE).save(path)
         self.assertEqual(os.listdir(self.path.parent), [])
+
+    def test_a_failure_has_the_class_of_its_errno(self):
+        for path, kind, number in (
+            (self.path / "missing", FileNotFoundError, errno.ENOENT),
+            (self.path.parent, IsADirectoryError, errno.EISDIR),
+            ("/dev/null/corosync.conf", NotADirectoryError, errno.ENOTDIR),
+        ):
+            with self.assertRaises(kind) as caught:
+                Document(EXAMPLE).save(path)
+            self.assertEqual(caught.exception.errno, number)
+
+    def test_a_forbidden_directory_is_a_permission_error(self):
+        self.path.parent.chmod(0o555)
+        if os.geteuid() == 0:
+            os.seteuid(65534)
+            self.addCleanup(os.seteuid, 0)
+        self.assertRaises(PermissionError, Document(EXAMPLE).save, self.path)
+
+    def test_a_file_that_gets_a_secret_is_closed_to_others(self):
+        self.path.write_bytes(EXAMPLE)
+        document = Document(self.path)
+        document["totem.key"] = SECRET * 8
+        document.save(self.path)
+        self.assertEqual(self.path.stat().st_mode & 0o777, 0o640)
+
+    def test_a_foreign_change_is_not_overwritten(self):
+        self.path.write_bytes(EXAMPLE)
+        link = self.path.with_name("link")
+        link.symlink_to(self.path)
+        first, second = Document(self.path), Document(self.path)
+        second["totem.token"] = 9000
+        second.save(self.path)
+        first["logging.debug"] = "on"
+        for document in first, copy.copy(first), pickle.loads(pickle.dumps(first)):  # noqa: S301
+            for path in self.path, str(self.path), link, os.path.relpath(self.path):
+                self.assertRaisesRegex(RefusedError, "has changed", document.save, path)
+        self.assertEqual(self.path.read_bytes(), bytes(second))
+
+    def test_a_change_since_the_last_save_is_not_overwritten(self):
+        document = Document.create("demo", {"uno": ["10.0.0.1"]})
+        for token in 5000, 6000:
+            document["totem.token"] = token
+            document.save(self.path)
+        self.path.write_bytes(EXAMPLE)
+        self.assertRaises(RefusedError, document.save, self.path)
+        self.assertEqual(self.path.read_bytes(), EXAMPLE)
+
+    def test_a_save_that_loses_no_change_is_accepted(self):
+        self.path.write_bytes(EXAMPLE)
+        document = Document(self.path)
+        document["totem.token"] = 9000
+        self.path.touch()
+        document.save(self.path)
+        backup = self.path.rename(self.path.with_name("backup"))
+        document["totem.token"] = 8000
+        for path in self.path, backup:
+            document.save(path)
+            self.assertEqual(path.read_bytes(), bytes(document))
+
+    def test_threads_may_save_one_document(self):
+        document = Document(EXAMPLE)
+
+        def change_and_save(token):
+            document["totem.token"] = token
+            document.save(self.path)
+
+        with ThreadPoolExecutor(4) as pool:
+            list(pool.map(change_and_save, range(5000, 5020)))
+        self.assertEqual(self.path.read_bytes(), bytes(document))
 
 
 class DocumentTests(unittest.TestCase):

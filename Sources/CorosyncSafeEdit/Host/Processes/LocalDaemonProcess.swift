@@ -5,7 +5,7 @@ package import SystemPackage
 
 /// The corosync that runs on this machine.
 package struct LocalDaemonProcess: Sendable {
-  package static let defaultFile = "/etc/corosync/corosync.conf"
+  package static let defaultFile = DaemonProcess.defaultFile
 
   /// The time limit of each question to the daemon.
   package static let askLimit = Duration.seconds(10)
