@@ -78,10 +78,15 @@ extension [UnreachableNode] {
       lines += login.hints
     }
     for node in self where node.refusedLogin == nil {
-      let reason = node.isReached ? escaped(node.reason) : node.failure
-      lines.append("note: \(escaped(node.label)) could not be checked: \(reason)")
+      lines.append("note: \(node.notChecked)")
       if !node.isReached { lines.append(hintLine(node.solution)) }
     }
     return lines
+  }
+
+  /// The hints of ``notCheckedLines``, for a command that has named the nodes in its errors.
+  var hintsToReach: [String] {
+    let unreached = filter { $0.refusedLogin == nil && !$0.isReached }
+    return (refusedLogins?.hints ?? []) + unreached.map { hintLine($0.solution) }
   }
 }

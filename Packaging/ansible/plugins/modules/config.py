@@ -210,8 +210,6 @@ class Program:
             if not self.is_stopped:
                 self.module.warn(f"cannot query the running configuration: {verified.errors}")
             return None
-        for node in verified.report["notAsked"]:
-            self.module.warn(f"{node} was not checked for a different file or a pending restart")
         for report in self.dry_runs:
             planned = report.get("plan", {}).get("restart") or {"nodes": []}
             waiting += [label(node) for node in planned["nodes"]]

@@ -8,14 +8,16 @@ extension SafeEditor {
   /// No job may be unfinished, no change in several steps may have stopped partway, and no rollback
   /// may be held. On Proxmox VE, the pmxcfs of each member must be in the cluster, too.
   ///
-  /// The other nodes are asked only if ``EditOptions/reach`` is set. Throws ``NoClusterError`` if no
-  /// running corosync uses the file, and ``SafeEditError`` if the file or the daemon can't be read.
+  /// The other nodes are asked only if ``EditOptions/reach`` is set; a member that does not answer
+  /// is a problem then. Throws ``NoClusterError`` if no running corosync uses the file, and
+  /// ``SafeEditError`` if the file or the daemon can't be read.
   public func verify() throws -> VerifyReport {
     var report = try verifyCorosync()
     report.problems += pmxcfsProblems(in: report.running, others: report.others)
     let links = linksBetweenOthers(in: report)
     report.problems += links.problems
     report.linksNotChecked = links.unchecked
+    if options.reach != nil { report.problems += problemsOfUncheckedMembers(in: report) }
     report.unfinishedWork = try unfinishedWork()
     // A series that is a step of a job is covered by that job.
     let hasUnfinishedJob = report.problems.contains { $0.kind == .unfinishedJob }
@@ -62,6 +64,20 @@ extension SafeEditor {
       problems: problems, notAsked: copies.missing + missing, path: store.file.path.string,
       file: file, running: running, others: others,
       linkCounters: cluster?.linkCounters(of: running.configuration) ?? [])
+  }
+
+  /// Returns a problem for each member whose files or links are unknown, although it was asked.
+  private func problemsOfUncheckedMembers(in report: VerifyReport) -> [VerifyReport.Problem] {
+    let ofFiles = report.notAsked.map { node in
+      VerifyReport.Problem(kind: .notChecked, node: node.label, description: node.notChecked)
+    }
+    let withProblem = Set((report.problems + ofFiles).compactMap(\.node))
+    let ofLinks = report.linksNotChecked.filter { !withProblem.contains($0) }.map { label in
+      VerifyReport.Problem(
+        kind: .notChecked, node: label,
+        description: "\(escaped(label)) could not be checked: it did not report its links")
+    }
+    return ofFiles + ofLinks
   }
 
   /// Returns the problems of another node, without the `known` ones that this node sees too.

@@ -5,7 +5,7 @@ import CorosyncStore
 ///
 /// It has all that the command prints, including the ``RunningProof`` of this node.
 public struct VerifyReport: Sendable, Encodable {
-  /// A reason why the cluster does not run the file.
+  /// A reason why the cluster does not run the file, or is not known to.
   public struct Problem: Sendable, CustomStringConvertible {
     /// The kinds of problems; later versions may add more.
     public enum Kind: Sendable {
@@ -20,6 +20,8 @@ public struct VerifyReport: Sendable, Encodable {
       /// A job has begun and has not ended, a change in several steps has stopped partway, or the
       /// rollback of an unconfirmed change is held.
       case unfinishedJob
+      /// A member could not be asked for its files or its links.
+      case notChecked
     }
 
     /// The kind of the problem.
@@ -51,7 +53,7 @@ public struct VerifyReport: Sendable, Encodable {
   /// All problems; empty if the cluster runs the file.
   public internal(set) var problems: [Problem]
 
-  /// The members whose files could not be compared.
+  /// The members whose files could not be compared; each is one of the ``problems``.
   public let notAsked: [UnreachableNode]
 
   package let path: String

@@ -59,6 +59,19 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
     return "ssh failed: \(escaped(String(fullReason.trimmingPrefix("ssh: "))))"
   }
 
+  /// The fact that the node could not be checked, with the reason, as one clause.
+  package var notChecked: String {
+    let cause =
+      if refusedLogin != nil {
+        "ssh login failed: permission denied"
+      } else if isReached {
+        escaped(reason)
+      } else {
+        failure
+      }
+    return "\(escaped(label)) could not be checked: \(cause)"
+  }
+
   /// The words after the node's name that say what is wrong, without the reason.
   package var problem: String { isReached ? "can't be used" : "can't be reached with ssh" }
 

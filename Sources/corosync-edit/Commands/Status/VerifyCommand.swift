@@ -8,7 +8,8 @@ struct VerifyCommand: ReadOnlyCommand {
     abstract: "Check that all nodes run the file; also for Nagios and Prometheus.",
     discussion: """
       Checks that every member has the same file and runs its values, every link is connected, no \
-      node is offline, and the cluster has quorum. The command fails if one of these checks does.
+      node is offline, and the cluster has quorum. The command fails if one of these checks does, \
+      or if it can't check a member. Without ssh between the nodes, run it with --here on each.
 
         corosync-edit verify --format nagios
       """)
@@ -49,7 +50,9 @@ struct VerifyCommand: ReadOnlyCommand {
     case .json: try console.output(json: result)
     case .text where result.isVerified:
       console.output(result.verdict(isLocal: nodes.reach(for: console) == nil))
-    case .text: console.output(result.problems.map { "error: \($0)" } + steps(for: result))
+    case .text:
+      let errors = result.problems.map { "error: \($0)" }
+      console.output(errors + steps(for: result) + result.hintsForUncheckedMembers)
     case .nagios:
       let report = NagiosReport(result)
       console.output(report.line)
@@ -77,7 +80,7 @@ struct VerifyCommand: ReadOnlyCommand {
     let target = try TargetFile(reading: input, console)
     do {
       let report = try target.dryRunEditor(reaching: nodes).verify()
-      console.note(report.notAsked.notCheckedLines)
+      if format != .text { console.note(report.hintsForUncheckedMembers) }
       return report
     } catch let error as NoClusterError {
       console.note(error.joinCheck?.notAsked.notCheckedLines ?? [])
@@ -107,37 +110,26 @@ extension VerifyReport {
     return steps
   }
 
+  /// The ways to reach the members that could not be checked, or to do without them.
+  fileprivate var hintsForUncheckedMembers: [String] {
+    guard problems.contains(where: { $0.kind == .notChecked }) else { return [] }
+    let local = "to check without ssh, run on each node: \(here: "corosync-edit verify --here")"
+    return notAsked.hintsToReach + [hintLine(local)]
+  }
+
   /// The line for a report without problems; `isLocal` is true if ssh was not to be used.
   fileprivate func verdict(isLocal: Bool) -> String {
-    if !notAsked.isEmpty {
-      return "partly verified: \(members); corosync.conf was not checked on \(unchecked)"
-        + uncheckedLinks
-    }
     let hasOthers = running.state.joined.count > 1
-    // Without ssh, the user does not expect the links between other members to be checked.
-    let isPartial = !isLocal && !linksNotChecked.isEmpty
-    var line = "\(isPartial ? "partly verified" : "verified"): \(members)\(uncheckedLinks)"
-    if isLocal, hasOthers { line += "; only the local file was checked" }
-    return line
+    let extent = isLocal && hasOthers ? "; only the local file was checked" : ""
+    return "verified: \(summary)\(extent)"
   }
 
-  private var members: String {
-    let members = counted(running.state.joined.count, "member runs", "members run")
-    return "\(members) config_version \(running.verification.version)"
-  }
-
-  private var unchecked: String { list(notAsked.map { escaped($0.label) }) }
-
-  private var uncheckedLinks: String {
-    if linksNotChecked.isEmpty { return "" }
-    return "; the links between \(list(linksNotChecked.map { escaped($0) })) were not checked"
-  }
-
-  /// The text of the Nagios line for a report without problems.
+  /// What a report without problems has found, and which links it has left out.
   var summary: String {
-    let files = notAsked.count == 1 ? "its file" : "their files"
-    var text = members
-    if !notAsked.isEmpty { text += "; \(unchecked) could not be asked for \(files)" }
-    return text + uncheckedLinks
+    let members = counted(running.state.joined.count, "member runs", "members run")
+    let text = "\(members) config_version \(running.verification.version)"
+    if linksNotChecked.isEmpty { return text }
+    let names = list(linksNotChecked.map { escaped($0) })
+    return "\(text); the links between \(names) were not checked"
   }
 }
