@@ -157,6 +157,8 @@ extension SimulatedProgram: MachineEnvironment {
     }
   }
 
+  var guardUnit: GuardUnit? { nil }
+
   func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessHandle {
     world.state.withLock { state in
       // Only after another change has had a guard can two changes be open.

@@ -284,6 +284,7 @@ extension MachineRepairer {
     guard try !entries().contains(where: \.isOpen) else {
       throw NodeRefusal(NodeAnswer.busyMessage)
     }
+    machine.guardUnit?.removeIfUnused(by: journal)
   }
 
   /// Copies a file to the directory of a repair; returns the new path, nil if there is no file.
@@ -311,12 +312,11 @@ extension MachineRepairer {
     let new = Configuration(Document(bytes))
     // A file with `totem.key` has the key itself in it, so not everybody may read it.
     let hasInlineKey = new.totem.crypto.key != nil
-    guard let existing = try tolerating(.noSuchFileOrDirectory, try files.resolve(path)) else {
+    guard try tolerating(.noSuchFileOrDirectory, try files.resolve(path)) != nil else {
       return try files.putWhole(
         bytes, at: path, permissions: hasInlineKey ? 0o600 : 0o644,
         access: hasInlineKey ? access?.forSecret : access)
     }
-    if hasInlineKey { try files.makePrivate(existing) }
     let store = try ConfigurationStore(
       path: path, state: state, process: process(command), backend: .directory,
       clock: machine.clock)

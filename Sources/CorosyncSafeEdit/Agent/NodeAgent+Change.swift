@@ -39,17 +39,28 @@ extension NodeAgent {
     if staging.needsWord { try held.set(deadline: UTCTime(secondsSince1970: 0)) }
     let runsDevice = old.quorum.device != nil && before.quorum?.device ?? .missing != .missing
     if runsDevice { try store.journal.markDeviceRunning(before: id) }
+    let warnings = installGuardUnit()
     let watcher = live.machine.startGuard(of: id, state: store.journal.directory.path)
     let loader = editor.context.with(perChange).loader(cluster: cluster)
     staged = RecordedChange(
       held: held, loader: loader, options: editor.options, watcher: watcher,
       barrier: RollbackBarrier(for: held.entry, on: editor.localNode), old: old, new: new,
       rollback: rollback, before: before, starter: NodeID(rawValue: staging.starter),
-      log: live.machine.faultLog(old.logging.settings))
+      log: live.machine.faultLog(old.logging.settings), warnings: warnings)
     guard watcher.isRunning(within: .seconds(5)) else {
       throw NodeRefusal("cannot start the guard process there")
     }
     live.machine.network.awaitEndOfRehearsal()
+  }
+
+  /// Makes a guard start at boot; returns a warning if that fails. The caller has the lock.
+  private func installGuardUnit() -> [String] {
+    do {
+      try live.machine.guardUnit?.install(for: store.journal.directory.path)
+      return []
+    } catch {
+      return ["a reboot during this change starts no guard: \(error)"]
+    }
   }
 
   /// Returns the content that undoes a change.
@@ -203,6 +214,7 @@ extension NodeAgent {
       let length = staged.options.historyLength
       _ = try? store.journal.prune(keeping: length, under: lock)
     }
+    live.machine.guardUnit?.removeIfUnused(by: store.journal)
     staged.watcher.dismiss()
     staged.held.release()
     self.staged = nil
@@ -267,6 +279,8 @@ extension NodeAgent {
     let lastChange = try journal.list().entries.first { $0.file == entry.file }
     guard lastChange?.id == entry.id, let held = try journal.hold(entry.id) else { return false }
     defer { held.release() }
+    // The rollback is due even if it would not survive a reboot.
+    _ = installGuardUnit()
     try held.advance(to: .prepared, note: "rolling back")
     return true
   }

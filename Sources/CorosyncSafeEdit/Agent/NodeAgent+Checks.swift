@@ -32,7 +32,8 @@ extension NodeAgent {
       highestVersion: live.store.highestRollbackVersion(among: entries),
       open: try open.map { try describe($0) }, series: try openSeries(),
       isOfProxmox: store.isOfProxmox, assignedAddresses: live.machine.network.addresses,
-      confirmedByForce: confirmedByForce?.description)
+      confirmedByForce: confirmedByForce?.description,
+      obstacleToGuardAtBoot: live.machine.guardUnit?.obstacle(for: store.journal.directory.path))
   }
 
   /// Starts a guard for a change on which no program is working, for example after a restart of the

@@ -34,6 +34,9 @@ package final class NodeAgent {
 
     /// Lists the errors that the daemon has logged since the change was recorded.
     let log: @Sendable () -> [String]
+
+    /// The problems of recording the change that don't stop it.
+    let warnings: [String]
   }
 
   /// Returns the solution for an error message of corosync; nil if the message is unknown.
@@ -257,11 +260,11 @@ package final class NodeAgent {
       if isFinal == true { try store.journal.markConfirmedByForce(id) }
     case .word(let decision, let entry): try pass(decision, entry)
     case .place:
-      let held = try change().held
-      try held.advance(to: .prepared)
+      let staged = try change()
+      try staged.held.advance(to: .prepared)
       let warnings = try place(.new)
-      try held.advance(to: .written)
-      return .done(doubts: warnings)
+      try staged.held.advance(to: .written)
+      return .done(doubts: staged.warnings + warnings)
     case .reload(let written):
       try reload(try change(), written: Set((written ?? []).map { NodeID(rawValue: $0) }))
     case .prove(let acceptsDeadLinks):

@@ -147,7 +147,7 @@ extension FileSystem {
   }
 
   /// Waits until the names in a directory are on disk.
-  func synchronizeDirectory(_ path: FilePath) throws(FileSystemError) {
+  package func synchronizeDirectory(_ path: FilePath) throws(FileSystemError) {
     let directory = try open(path, for: .directory)
     defer { close(directory) }
     try synchronize(directory)
@@ -155,7 +155,7 @@ extension FileSystem {
 
   /// Removes a file; returns false if there is none.
   @discardableResult
-  func removeIfPresent(_ path: FilePath) throws(FileSystemError) -> Bool {
+  package func removeIfPresent(_ path: FilePath) throws(FileSystemError) -> Bool {
     try tolerating(.noSuchFileOrDirectory, removeFile(path)) != nil
   }
 

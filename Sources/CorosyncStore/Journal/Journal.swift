@@ -291,6 +291,12 @@ extension Journal {
 // MARK: Who is at work
 
 extension Journal {
+  /// Takes the lock of this machine, under which no other program begins a change.
+  package func lock(waiting limit: Duration) throws(StoreError) -> WriteLock {
+    let file = try directory.takeLock(for: process, waiting: limit, clock: clock)
+    return WriteLock(file: file, clusterLock: nil, fileSystem: fileSystem)
+  }
+
   /// Takes over an entry, to complete or roll back the change of another process.
   ///
   /// - Parameters:

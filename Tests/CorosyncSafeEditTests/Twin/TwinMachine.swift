@@ -99,6 +99,8 @@ struct TwinMachine: MachineEnvironment {
 
   func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessHandle { AbsentGuard() }
 
+  var guardUnit: GuardUnit? { nil }
+
   func rollbackSignal(of id: EntryID) -> (any RollbackSignal)? { nil }
 
   func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)

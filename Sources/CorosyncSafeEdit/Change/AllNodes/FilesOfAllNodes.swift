@@ -101,7 +101,19 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     try IntermediateFileCheck(check: context.contentCheck).refuse(edit, asksMachine: false)
     try checkOnEachNode(edit)
     let links = try LinkPreflight(of: edit, context)?.run(on: .members(group))
-    return NodeChecks(nodes: nodes, warnings: links?.warnings ?? [], newLinks: links?.links ?? [])
+    return NodeChecks(
+      nodes: nodes, warnings: links?.warnings ?? [], notes: notesOnGuardsAtBoot,
+      newLinks: links?.links ?? [])
+  }
+
+  /// A note for each reason why nodes would start no guard after a reboot.
+  private var notesOnGuardsAtBoot: [String] {
+    views.compactMap(\.obstacleToGuardAtBoot).uniqued().map { obstacle in
+      let affected = zip(nodes, views).filter { _, view in view.obstacleToGuardAtBoot == obstacle }
+      let names = list(affected.map { label, _ in escaped(label) })
+      return "no guard starts at boot on \(names), because \(escaped(obstacle)); after a power cut "
+        + "during this change, run there: corosync-edit recover"
+    }
   }
 
   /// Lets each node check the change; throws their objections, or if their key files differ.

@@ -41,11 +41,17 @@ extension ChangeGuard {
         continue
       }
       defer { held.release() }
-      guard held.entry.isOpen else { return }
+      // This also covers a program that has died just after it closed the change.
+      guard held.entry.isOpen else {
+        live.machine.guardUnit?.removeIfUnused(by: journal)
+        return
+      }
       let result = context.changeGuard(of: held, cluster: cluster).runWithSuccessor(
         on: live.machine)
       // A guard gets this result when corosync has stopped, which the next round deals with.
       if result == .waitingForOthers { continue }
+      // Programs that wait for the release then find the machine as it was before the change.
+      live.machine.guardUnit?.removeIfUnused(by: journal)
       // The change is released before the `defer` does it, because undoing a series makes new
       // changes.
       held.release()
@@ -86,12 +92,15 @@ extension ChangeGuard {
 
   /// Returns the change of all nodes that is not complete on this node, for example after a restart
   /// of the machine; nil if there is none.
+  ///
+  /// A unit that has outlasted its change is removed.
   package static func openChange(state: FilePath?) throws -> EntryID? {
+    let journal = Journal(
+      directory: try StateDirectory(ofThisUserAt: state),
+      process: ProcessFacts(id: getpid(), command: command), clock: SystemClock())
+    GuardUnit().removeIfUnused(by: journal)
     // systemd also starts the guard on a machine that has left its cluster.
     if BoundedFileSystem().isMissing(FilePath(LocalDaemonProcess.file())) {
-      let journal = Journal(
-        directory: try StateDirectory(ofThisUserAt: state),
-        process: ProcessFacts(id: getpid(), command: command), clock: SystemClock())
       if try !journal.openEntriesOfAllFiles().contains(where: \.isOfAllNodes) { return nil }
     }
     return try openChange(in: StoreAndDaemon(path: nil, state: state, command: command))

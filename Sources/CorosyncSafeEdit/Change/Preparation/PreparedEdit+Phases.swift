@@ -20,6 +20,9 @@ package struct NodeChecks: Sendable {
   /// The problems that don't stop the change, one clause each.
   package internal(set) var warnings: [String] = []
 
+  /// The facts about the nodes that are worth knowing, one clause each.
+  var notes: [String] = []
+
   /// The links that the change sets up, as the nodes see them.
   var newLinks: [LinkReport] = []
 

@@ -85,6 +85,7 @@ struct ChangeRecovery: UsesEditContext {
     // Another program may have completed the change just now.
     guard held.entry.isOpen else { return Recovery(entry: entry, result: held.entry.result) }
     if held.entry.isOfAllNodes {
+      defer { removeGuardUnit() }
       return Recovery(entry: entry, result: try finishByRule(held, isKeeping: isKeeping))
     }
     let (live, removed) = try rethrowing(removeLeftovers(of: held))
@@ -113,7 +114,12 @@ struct ChangeRecovery: UsesEditContext {
     for entry in try rethrowing(store.openEntries()) where entry.isOfAllNodes {
       try rethrowing(
         store.journal.close(entry, note: "it was replaced by the file of another node"))
+      removeGuardUnit()
     }
+  }
+
+  private func removeGuardUnit() {
+    localNode.setup.machine?.guardUnit?.removeIfUnused(by: store.journal)
   }
 
   /// Makes all nodes complete their unfinished changes; returns false if only this node can do it.

@@ -26,6 +26,13 @@ package enum OwnExecutable {
     return FilePath(CorosyncStore.path(ofProgram: "corosync-edit") ?? packagedPath)
   }
 
+  /// The path by which this program can be started after a reboot; only its name if that is unknown.
+  static var lastingPath: FilePath {
+    // Another version may replace the copy, and then gets its link.
+    if let runningCopy { return runningCopy.removingLastComponent().appending(linkName) }
+    return (try? LocalFileSystem().resolve(path)) ?? FilePath(linkName)
+  }
+
   /// The path of this program's executable if it is a sent copy; nil otherwise.
   static var runningCopy: FilePath? {
     let path = try? LocalFileSystem().resolve("/proc/self/exe")

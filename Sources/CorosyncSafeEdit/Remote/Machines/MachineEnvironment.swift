@@ -74,6 +74,9 @@ protocol MachineEnvironment: Sendable {
   /// Starts a program that completes a change if this program dies.
   func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessHandle
 
+  /// The unit that starts such a program at boot; nil if the machine does that by itself.
+  var guardUnit: GuardUnit? { get }
+
   /// Returns the signal for the rollback of a change; nil if this program can't talk to corosync.
   func rollbackSignal(of id: EntryID) -> (any RollbackSignal)?
 

@@ -73,6 +73,8 @@ struct RealMachineEnvironment: MachineEnvironment {
     GuardProcess(for: id, state: state)
   }
 
+  var guardUnit: GuardUnit? { GuardUnit() }
+
   func rollbackSignal(of id: EntryID) -> (any RollbackSignal)? {
     ProcessGroupSignal(of: id)
   }

@@ -33,6 +33,9 @@ struct NodeFileAndOpenChanges: Codable, Hashable, Sendable {
 
   /// The entry of the node's last change if the user has confirmed that without its offline nodes.
   var confirmedByForce: String?
+
+  /// The reason why no guard would start after a reboot, as one clause; nil if none is known.
+  var obstacleToGuardAtBoot: String?
 }
 
 /// An unfinished change of all nodes, as one node reports it.
