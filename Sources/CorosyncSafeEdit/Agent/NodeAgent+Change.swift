@@ -53,7 +53,7 @@ extension NodeAgent {
     live.machine.network.awaitEndOfRehearsal()
   }
 
-  /// Makes a guard start at boot; returns a warning if that fails. The caller has the lock.
+  /// Makes a guard start at boot, under the lock of the caller; returns a warning if that fails.
   private func installGuardUnit() -> [String] {
     do {
       try live.machine.guardUnit?.install(for: store.journal.directory.path)

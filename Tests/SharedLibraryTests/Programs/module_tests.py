@@ -96,7 +96,7 @@ class SaveTests(unittest.TestCase):
         second["totem.token"] = 9000
         second.save(self.path)
         first["logging.debug"] = "on"
-        for document in first, copy.copy(first), pickle.loads(pickle.dumps(first)):  # noqa: S301
+        for document in first, copy.copy(first), pickle.loads(pickle.dumps(first)):
             for path in self.path, str(self.path), link, os.path.relpath(self.path):
                 self.assertRaisesRegex(RefusedError, "has changed", document.save, path)
         self.assertEqual(self.path.read_bytes(), bytes(second))

@@ -74,6 +74,8 @@ struct GuardUnit: Sendable {
     return (try? files.resolve(folder.appending(unit))) == "/dev/null" && files.isMissing(record)
   }
 
+  /// Returns the content of the unit.
+  ///
   /// SELinux lets systemd start a shell, but no program from `/var/lib` or a home directory. The
   /// condition keeps a unit that systemd has loaded from starting again after its removal.
   private func text(for state: FilePath) -> String {

@@ -52,7 +52,8 @@ struct VerifyCommand: ReadOnlyCommand {
       console.output(result.verdict(isLocal: nodes.reach(for: console) == nil))
     case .text:
       let errors = result.problems.map { "error: \($0)" }
-      console.output(errors + steps(for: result) + result.hintsForUncheckedMembers)
+      let hints = result.notAsked.hintsToReach + result.hintWithoutSSH
+      console.output(errors + steps(for: result) + hints)
     case .nagios:
       let report = NagiosReport(result)
       console.output(report.line)
@@ -80,7 +81,7 @@ struct VerifyCommand: ReadOnlyCommand {
     let target = try TargetFile(reading: input, console)
     do {
       let report = try target.dryRunEditor(reaching: nodes).verify()
-      if format != .text { console.note(report.hintsForUncheckedMembers) }
+      if format != .text { console.note(report.notAsked.notCheckedLines + report.hintWithoutSSH) }
       return report
     } catch let error as NoClusterError {
       console.note(error.joinCheck?.notAsked.notCheckedLines ?? [])
@@ -110,11 +111,11 @@ extension VerifyReport {
     return steps
   }
 
-  /// The ways to reach the members that could not be checked, or to do without them.
-  fileprivate var hintsForUncheckedMembers: [String] {
+  /// The way to do without members that could not be checked; empty if there are none.
+  fileprivate var hintWithoutSSH: [String] {
     guard problems.contains(where: { $0.kind == .notChecked }) else { return [] }
     let local = "to check without ssh, run on each node: \(here: "corosync-edit verify --here")"
-    return notAsked.hintsToReach + [hintLine(local)]
+    return [hintLine(local)]
   }
 
   /// The line for a report without problems; `isLocal` is true if ssh was not to be used.
