@@ -69,12 +69,28 @@ import Testing
     #expect(try token() == "3000\n")
   }
 
-  @Test func `apply warns if an older copy undoes the last change`() throws {
+  @Test func `apply refuses an older copy that undoes the last change`() throws {
     let copy = try bench.folder.write("repository.conf", CommandBench.content)
     try change("set", "totem.token", "10000")
-    #expect(try !bench.run("apply", copy, "--owned", "--dry-run").errors.contains("undoes"))
-    let result = try bench.run("apply", copy, "--yes")
-    #expect(result.status == 0, "\(result)")
-    #expect(result.errors.contains(/warning: .* undoes it: .*set totem.token 10000/), "\(result)")
+    let owned = try bench.run("apply", copy, "--owned", "--dry-run")
+    #expect(owned.status == 0 && !owned.errors.contains("undoes"), "\(owned)")
+    let refused = try bench.run("apply", copy, "--yes")
+    #expect(refused.status == 1, "\(refused)")
+    #expect(refused.errors.contains(/undoes it: .*set totem.token 10000/), "\(refused)")
+    #expect(try token() == "10000\n")
+    try follow("and undo all changes since: ", in: refused)
+    #expect(try token() == "3000\n")
+  }
+
+  @Test func `apply refuses a copy that lacks the version of the live file`() throws {
+    let unversioned = CommandBench.content.replacing(/(?m)^ *config_version: \d+\n/, with: "")
+    let copy = try bench.folder.write(
+      "repository.conf", unversioned.replacing("token: 3000", with: "token: 5000"))
+    let refused = try bench.run("apply", copy, "--yes")
+    #expect(refused.status == 1 && refused.errors.contains("no config_version"), "\(refused)")
+    try change("apply", copy, "--owned")
+    // The same settings again are no change.
+    try change("apply", copy)
+    #expect(try token() == "5000\n")
   }
 }

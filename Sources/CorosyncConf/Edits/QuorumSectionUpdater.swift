@@ -62,14 +62,16 @@ struct QuorumSectionUpdater {
 
   /// Returns the edits that switch `two_node` on if `removal` leaves two nodes that need each other.
   ///
-  /// The option stays off where it would let both nodes act without fencing: on Proxmox VE, and with
-  /// `wait_for_all: 0`.
+  /// The option stays off where it would let both nodes act without fencing: on Proxmox VE, if
+  /// Pacemaker has fencing disabled, and with `wait_for_all: 0`.
   func twoNodeEdits(after removal: [SourceEdit]) throws(EditError) -> [SourceEdit] {
     // `removal` takes away one node or the device, so more than three nodes can't become two.
     guard configuration.nodes.count <= 3, !isOfProxmox, let after = try? document.edited(removal)
     else { return [] }
     let rest = QuorumSettings(Configuration(after))
-    guard rest.needsTwoNode, rest.waitForAll != false else { return [] }
+    guard rest.needsTwoNode, rest.waitForAll != false, !document.isFencingDisabled() else {
+      return []
+    }
     return try SetKey(QuorumOption.twoNode.path, to: "1").edits(in: configuration.index)
   }
 

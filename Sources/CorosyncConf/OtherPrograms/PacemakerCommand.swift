@@ -9,6 +9,14 @@ package enum PacemakerCommand {
   private static let fencingTimeoutNames = ["stonith-timeout", "fencing-timeout"]
   private static let defaultFencingTimeout: Int64 = 60
 
+  /// The names of the property that enables fencing; Pacemaker 3.0.2 introduces and prefers the first.
+  package static let fencingProperties = ["fencing-enabled", "stonith-enabled"]
+
+  /// Returns the command that enables fencing; `property` is the one that disables it.
+  package static func enableFencing(_ property: String) -> ShellCommand {
+    set(property, to: "true")
+  }
+
   /// The cluster properties that depend on the timeout of sbd.
   package static let timeoutProperties = fencingTimeoutNames + watchdogWaitNames
 

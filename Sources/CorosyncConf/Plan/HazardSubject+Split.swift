@@ -2,7 +2,7 @@ extension HazardSubject {
   /// True if the reload can disconnect the members from each other.
   ///
   /// That is so if it takes a link away from them, or changes the encryption.
-  var canSplitCluster: Bool {
+  package var canSplitCluster: Bool {
     guard hasSeveralMembers else { return false }
     let after = new.nodesByID
     let losesLink = old.nodesByID.contains { id, node in

@@ -36,6 +36,11 @@ public struct Document: Sendable {
   /// which the running cluster knows them. Documents that operations make inherit this.
   package var nodeResolver: Resolver?
 
+  /// Returns true if the cluster that runs the file is known to have fencing disabled.
+  ///
+  /// Finding that out is costly, and seldom matters. Documents that operations make inherit this.
+  package var isFencingDisabled: @Sendable () -> Bool = { false }
+
   /// Parses the bytes of a file by the rules of `release`.
   ///
   /// Takes time linear in the number of bytes.
@@ -55,6 +60,7 @@ public struct Document: Sendable {
     document.isOfProxmox = isOfProxmox
     document.profile = profile
     document.nodeResolver = nodeResolver
+    document.isFencingDisabled = isFencingDisabled
     return document
   }
 

@@ -118,6 +118,7 @@ public struct EditOptions: Sendable {
   /// `knet_mtu` above the path MTU, `knet-mtu-unmeasured` for one that can't be measured,
   /// `slow-name-lookup` for host names that take too long to resolve, `node-separated` for a node
   /// that has left a Proxmox VE cluster, and `daemon-refuses` for objections of a node's own corosync.
+  /// corosync-edit-checks(8) describes these and the other checks of the machines.
   public static var forcibleNames: Set<String> {
     let rules = RuleSet.standard.rules.filter { $0.stage != .parse }.flatMap { $0.ids }
     let hazards = HazardRuleSet.standard.rules.flatMap { $0.ids }
@@ -130,7 +131,7 @@ public struct EditOptions: Sendable {
       .union(SeparationCheck.allCases.map(\.rawValue))
       .union(DevicePreflight.CheckID.allCases.map(\.rawValue))
       .union(Preflight.Check.allCases.map(\.rawValue))
-      .union(others.rawValues)
+      .union(others.union(CheckName.preventive).rawValues)
   }
 }
 

@@ -52,6 +52,7 @@ final class ChangeRestarter: RestartPhases {
     plan.edit = job.edit ?? plan.edit
     plan.edit.restarts.shown = job.shownPlan
     plan.checks.newLinks = plan.edit.checks.newLinks
+    plan.checks.risks = plan.edit.checks.risks
     return plan
   }
 

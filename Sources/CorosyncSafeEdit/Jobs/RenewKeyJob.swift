@@ -157,7 +157,9 @@ extension RenewKeyJob {
       }
     if !live.totem.crypto.isOn { shown.changes.append("enable encryption with aes256 and sha256") }
     if !isResumed { shown.warn(try checkHazards(of: job, live, state, context)) }
-    shown.warn(csync2Warnings(of: states, in: live))
+    let ofCsync2 = csync2Objections(of: states, in: live)
+    if !isResumed { try context.refuse(ofCsync2) }
+    shown.warn(ofCsync2.map { "\($0.message); \($0.advice)" })
     shown.notes = recipients.map(\.note)
     shown.warn(leftWithoutKey.map(\.note))
     // The first step gives the usual key file to members that have another one.

@@ -35,6 +35,9 @@ struct SetUpDeviceJob: Job {
   /// True if the nodes had no valid certificates when the job began.
   var makesCertificates = true
 
+  /// The certificate that the host had for the cluster's name; empty for none, nil if not read.
+  var formerlySigned: Data?
+
   /// The members that start corosync at boot; nil in earlier records, where it means all.
   var startingAtBoot: [String]?
 
@@ -147,6 +150,14 @@ extension SetUpDeviceJob {
     job.startingAtBoot = startingAtBoot.map(\.machine.name)
     var shown = ShownPlan()
     shown.notes = try job.checkMachines(context)
+    if let cluster = job.cluster {
+      let signed = try job.reachHost(context).output(of: .readSigned(cluster: cluster))
+      job.formerlySigned = Data(signed)
+      let objections = [try job.objection(to: signed, of: cluster, live, context)].compactMap(
+        \.self)
+      try context.refuse(objections)
+      shown.warn(objections.map(\.headline))
+    }
     job.makesCertificates = try !MakeCertificates(job: job).isDone(context)
     if let old = live.quorum.device?.net.host?.value, old != host {
       shown.notes.append(
@@ -164,6 +175,31 @@ extension SetUpDeviceJob {
       )
     }
     return JobPlan(job: job, shown: shown.adding(job.planForBoot(of: states)), change: change)
+  }
+
+  /// Returns an objection if the certificate that the host has for the cluster's name is not ours.
+  ///
+  /// corosync-qnetd tells clusters apart only by their names.
+  private func objection(
+    to signed: [UInt8], of cluster: String, _ live: Configuration, _ context: JobContext
+  ) throws(StepFailure) -> Objection? {
+    if signed.isEmpty { return nil }
+    let chains = try context.certificateChains(of: cluster)
+    if chains.contains(where: { $0.has(signed) }) { return nil }
+    let server = try reachHost(context)
+    if live.quorum.device != nil {
+      // If the cluster uses this host already, the setup takes nothing that it did not have.
+      let authority = try server.output(of: .readAuthority)
+      if chains.contains(where: { $0.isSigned(by: authority) }) { return nil }
+    }
+    return Objection(
+      forcedBy: DevicePreflight.CheckID.nameTaken,
+      "it has a certificate for the name \"\(redacted(cluster))\" that is not this cluster's, so "
+        + "another cluster of that name may lose its vote",
+      advice: "use another qnetd host or cluster_name, or make sure that no such cluster exists, "
+        + "not even a stopped one; \"pvecm qdevice remove\" leaves such a file too"
+    ).risking("corosync-qnetd takes both clusters for one, and rejects the nodes that come later")
+      .on(host)
   }
 
   /// Returns the part of the plan that is about corosync-qdevice at the next boot.
@@ -201,9 +237,11 @@ extension SetUpDeviceJob {
     let cluster = addsDevice ? try context.editor().cluster : nil
     let objections = try refusing(
       rethrowing(
-        DevicePreflight.objections(to: settings, addedTo: cluster, getsCertificates: true),
+        DevicePreflight.objections(to: settings, addedTo: cluster),
         as: SafeEditError.cluster))
-    try context.refuse(objections)
+    // These also stop a resumed job, whose device could never vote.
+    let standing = objections.filter { !context.isForced(CheckName(rawValue: $0.id)) }
+    guard standing.isEmpty else { throw StepFailure(standing) }
   }
 
   /// Returns the operations that add the device; if it exists, they change only the given settings.
@@ -228,7 +266,7 @@ extension SetUpDeviceJob {
   /// - Returns: Notes on what could not be checked.
   private func checkMachines(_ context: JobContext) throws(StepFailure) -> [String] {
     let net = Configuration(Document(Array(contents.last ?? Data()))).quorum.device?.net
-    let port = net?.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
+    let port = net?.portInEffect ?? QuorumDeviceNet.defaultPort
     let check = MachineTask.device(.checkNode(server: host, port: port))
     let outputs = zip(context.members, try context.outputs(of: check, on: context.members))
     var found = outputs.flatMap { node, output in
@@ -320,16 +358,12 @@ private struct MakeCertificates: JobStep {
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     guard let cluster = job.cluster else { return true }
-    func withoutWhitespace(_ bytes: [UInt8]) -> [UInt8] { bytes.filter { $0 > UInt8(ascii: " ") } }
-    // A node prints the certificate of its authority and then its own, or nothing if it has no
-    // valid one. All nodes must print the same, beginning with the authority of the host.
-    let distinctChains = Set(
-      try context.outputs(of: .device(.readCertificates(cluster: cluster)), on: context.members))
+    // All nodes must have the same certificate, signed by the authority of the host.
+    let distinctChains = Set(try context.certificateChains(of: cluster))
     guard distinctChains.count == 1, let chain = distinctChains.first, !chain.isEmpty else {
       return false
     }
-    let authority = withoutWhitespace(try job.reachHost(context).output(of: .readAuthority))
-    return !authority.isEmpty && withoutWhitespace(chain).starts(with: authority)
+    return chain.isSigned(by: try job.reachHost(context).output(of: .readAuthority))
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
@@ -349,11 +383,29 @@ private struct MakeCertificates: JobStep {
 
   /// Also starts the services that ran before, which need their old certificates and settings.
   func undo(_ context: JobContext) throws(StepFailure) {
+    // The cluster works without this, so a host that does not answer fails no rollback.
+    defer { try? restoreSignedCertificate(context) }
     let formerlyRunning = job.former.machines(context.members, where: .device, \.isRunning)
     let answers =
       context.answers(of: context.members, to: .device(.restore))
       + context.answers(of: formerlyRunning, to: .service(.device, .start))
     _ = try answers.all()
+  }
+
+  /// Gives the host back what it had for the cluster's name, so that the next setup is not refused.
+  private func restoreSignedCertificate(_ context: JobContext) throws(StepFailure) {
+    guard job.makesCertificates, let cluster = job.cluster, let former = job.formerlySigned else {
+      return
+    }
+    _ = try job.reachHost(context).output(of: .replaceSigned(cluster: cluster, certificate: former))
+  }
+}
+
+extension JobContext {
+  /// Returns the certificates that each member has for a cluster.
+  fileprivate func certificateChains(of cluster: String) throws(StepFailure) -> [CertificateChain] {
+    try outputs(of: .device(.readCertificates(cluster: cluster)), on: members)
+      .map(CertificateChain.init)
   }
 }
 

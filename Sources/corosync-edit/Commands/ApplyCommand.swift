@@ -12,8 +12,7 @@ struct ApplyCommand: ChangingCommand {
     discussion: """
       The prepared file (the candidate) gets the next config_version, and is validated and \
       reloaded like any other change. It is refused if the live file has changed since you copied \
-      it; if it only undoes the last change, you get a warning. --merge keeps the other changes, \
-      and --owned overwrites them.
+      it. --merge keeps the other changes, and --owned overwrites them.
 
         corosync-edit apply new.conf --dry-run
         corosync-edit apply new.conf --base old.conf --merge

@@ -12,8 +12,7 @@ extension DeviceTests {
     init() throws {
       lab = try LabCluster.ofSuite
       try lab.install()
-      // The lab has made certificates for its devices.
-      for node in Self.nodes { _ = try lab.run(["rm", "-rf", Self.certificates], on: node) }
+      try lab.removeDeviceCertificates(of: Self.nodes)
     }
 
     private func setUp(_ options: String..., status: Int32 = 0) throws -> CommandResult {

@@ -12,10 +12,7 @@ extension JobTests {
     func allMachinesAreAsBefore(command: String, interruptedAt text: String) throws {
       let lab = try LabCluster.ofSuite
       try lab.install()
-      // The lab has made certificates for its devices.
-      for node in ClusterTests.nodes {
-        _ = try lab.run(["rm", "-rf", "/etc/corosync/qdevice"], on: node)
-      }
+      try lab.removeDeviceCertificates()
       let before = try lab.marks()
       let words = command.split(separator: " ").map(String.init) + ["--yes", "--verbose"]
       let program = try lab.start(LabCluster.program + words, on: "uno")

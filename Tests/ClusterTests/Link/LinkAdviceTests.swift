@@ -17,7 +17,7 @@ import Testing
     try lab.require("ip address change 10.10.1.1/24 dev net1 valid_lft 3600 preferred_lft 3600")
     try lab.require("echo address 10.10.1.2/24 >>/etc/network/interfaces", on: "dos")
     let unlisted = "tres: 10.10.1.3 is not in /etc/network/interfaces"
-    let plan = try lab.require("\(move) --yes", prints: unlisted)
+    let plan = try lab.require("\(move) --yes --force address-not-persistent", prints: unlisted)
     #expect(plan.contains("uno: 10.10.1.1 is leased") && !plan.contains("dos:"), "\(plan)")
     try lab.requireOnEachNode("ip address add 10.10.7.$k/24 dev net1")
     try lab.require("corosync-edit link add --network 10.10.7.0/24 --yes")

@@ -36,7 +36,7 @@ import Testing
     // The list of any member counts.
     try list("uno dos", on: ["uno"])
     try lab.require("corosync-edit doctor", status: 1, prints: removal)
-    try lab.require("corosync-edit key renew --dry-run", prints: removal)
+    try lab.require("corosync-edit key renew --dry-run", status: 1, prints: removal)
     try list("uno dos", on: ["dos", "tres"])
     try lab.require("corosync-edit doctor")
     #expect(try !lab.require("corosync-edit key renew --dry-run").contains("csync2"))

@@ -113,7 +113,7 @@ import Testing
   }
 
   @Test(.needsLab, .enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))
-  func aFileMayGetItsDeviceBeforeTheCertificates() throws {
+  func aDeviceWithoutCertificatesHasOneReview() throws {
     let lab = try LabCluster.withSSH(["--nodes", "2", "--qnetd"])
     defer { lab.takeDown() }
     try lab.require("corosync-edit quorum set two_node=1 --yes; rm -r /etc/corosync/qdevice")
@@ -126,10 +126,14 @@ import Testing
     try lab.require(
       "corosync-edit apply \(Self.file) --owned --yes", status: 1, prints: "device-host-unknown")
     try prepare("10.10.0.100")
-    let answer = try reviewOfFile(in: lab)
+    let apply = "corosync-edit apply \(Self.file) --owned"
+    try lab.require("\(apply) --yes", status: 1, prints: "[device-certificates]")
+    try lab.require("! { \(asLibrary("preview", in: lab)); }", prints: "certificates")
+    let forced = "\(apply) --force device-certificates"
+    let answer = try answer(of: "\(forced) --dry-run --json", in: lab)
     #expect(answer.preview.warnings.contains { $0.contains("certificates") }, "\(answer)")
     #expect(answer.preview.tasks.contains { $0.isPrerequisite && $0.text.contains("setup") })
-    try lab.require("corosync-edit apply \(Self.file) --owned --yes")
+    try lab.require("\(forced) --yes")
   }
 
   @Test(.needsLab, .needsPmxcfs)

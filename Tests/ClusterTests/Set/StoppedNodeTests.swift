@@ -135,7 +135,10 @@ import Testing
     defer { lab.takeDown() }
     let wanted = try lab.edit("qdevice", "add", "qnetd", "--algorithm=ffsplit", "-o", "-").output
     func prerequisites() throws -> [String] {
-      let preview = try #require(try apply(wanted, ["--dry-run"], on: "uno", in: lab).preview)
+      let options = [
+        "--dry-run", "--force", "device-package-missing", "--force", "device-certificates",
+      ]
+      let preview = try #require(try apply(wanted, options, on: "uno", in: lab).preview)
       return preview.tasks.filter(\.isPrerequisite).map { "\($0.place): \($0.text)" }
     }
     #expect(try prerequisites() == [])
@@ -148,6 +151,7 @@ import Testing
     try lab.require("rm -r /etc/corosync/qdevice")
     #expect(try prerequisites().map { $0.contains("corosync-qdevice-net-certutil -Q") } == [true])
 
+    try lab.forgetSignedCertificates()
     let setup = try #require(partial.firstRange(of: "corosync-edit qdevice setup"))
     try lab.require("\(partial[setup.lowerBound...]) --yes")
     #expect(try lab.commonFile(of: ["uno", "dos"]).contains("host: qnetd"))

@@ -39,6 +39,7 @@ extension LabCluster {
         """
       _ = try run(["bash", "-c", script], on: node)
     }
+    if job == .deviceSetup { try forgetSignedCertificates() }
     if job.members.isEmpty { return }
     let file = try LabCluster.configuration(["--nodes", job == .nodeAdd ? "2" : "3"])
     let key = (0..<256).map { _ in UInt8.random(in: 0...255) }

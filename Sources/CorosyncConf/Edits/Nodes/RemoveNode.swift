@@ -3,7 +3,8 @@
 /// If the file has `expected_votes`, the value falls by the node's votes. The node is removed from
 /// `auto_tie_breaker_node` if others are listed there. `two_node` is disabled unless two nodes are
 /// left. It is enabled if two are left and neither would be quorate alone, which needs fencing; but
-/// not in a file of Proxmox VE, and not with `wait_for_all: 0`.
+/// not in a file of Proxmox VE, not with `wait_for_all: 0`, and not in a running cluster whose
+/// Pacemaker has fencing disabled.
 public struct RemoveNode: EditOperation {
   /// The id of the node.
   public let id: NodeID

@@ -1,6 +1,7 @@
 /// A change that can split the cluster under Proxmox VE HA, and is made only in the shared file.
 ///
 /// That file is read-only without quorum, so no timers make its rollback fit the ``TimeBudget``.
+/// Without HA, only a user's own change is refused, by the review of its plan.
 enum RollbackNeedsQuorumHazard: HazardRule {
   static let ids: [Hazard.ID] = [.rollbackNeedsQuorum]
 
@@ -12,7 +13,8 @@ enum RollbackNeedsQuorumHazard: HazardRule {
       hazard(
         "if this change splits the cluster, HA fences all nodes: without ssh to all members, a "
           + "rollback needs quorum",
-        advice: "make the change with ssh, or \(ProxmoxHACommand.wayToDisarm)")
+        advice:
+          "make the change with ssh; before you override this, \(ProxmoxHACommand.wayToDisarm)")
     ]
   }
 }

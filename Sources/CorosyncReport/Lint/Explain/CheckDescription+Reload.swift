@@ -190,8 +190,9 @@ extension CheckDescription {
     CheckDescription(
       .nodeLosesGuests,
       """
-      On Proxmox VE, a new node name contains a dot, so the node would not find its guests. Force \
-      this only for a machine that just votes.
+      On Proxmox VE, a node with guests is renamed, or a new node name contains a dot. The node \
+      would not find its guests. Migrate them before a rename. Force a name with a dot only for a \
+      machine that just votes.
       """),
     CheckDescription(
       .renamedWithHA,
@@ -204,9 +205,9 @@ extension CheckDescription {
     CheckDescription(
       .rollbackNeedsQuorum,
       """
-      Proxmox VE HA is armed, and a change that can split the cluster would be made only in the \
-      shared file, which is read-only without quorum. Make the change with ssh to all members, or \
-      disarm HA first.
+      On Proxmox VE, a change that can split the cluster would be made only in the shared file, \
+      which is read-only without quorum, so it could not be rolled back. If HA is armed, a split \
+      also fences all nodes, and even a restore is refused. Make the change with ssh to all members.
       """),
     CheckDescription(
       .rollbackTooSlow,

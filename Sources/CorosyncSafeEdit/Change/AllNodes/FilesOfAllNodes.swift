@@ -103,7 +103,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     let links = try LinkPreflight(of: edit, context)?.run(on: .members(group))
     return NodeChecks(
       nodes: nodes, warnings: links?.warnings ?? [], notes: notesOnGuardsAtBoot,
-      newLinks: links?.links ?? [])
+      risks: links?.risks ?? [], newLinks: links?.links ?? [])
   }
 
   /// A note for each reason why nodes would start no guard after a reboot.

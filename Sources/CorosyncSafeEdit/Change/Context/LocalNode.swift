@@ -58,6 +58,11 @@ extension ReadsLocalNode {
       }
     document.isOfProxmox = store.isOfProxmox
     document.profile = localNode.setup.profile
+    if localNode.daemon != nil, let host = localNode.host {
+      document.isFencingDisabled = { [document] in
+        host.pacemaker(usedWith: Configuration(document))?.propertyDisablingFencing != nil
+      }
+    }
     return document
   }
 

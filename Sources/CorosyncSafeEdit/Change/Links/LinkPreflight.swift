@@ -3,11 +3,14 @@ import CorosyncStore
 
 /// Finds out before a change if its links will work, what is below them, and if they will last.
 ///
-/// Measured faults refuse the change, and inferred ones only warn.
+/// Measured faults refuse the change, and inferred ones warn, apart from the ``Findings/risks``.
 struct LinkPreflight: UsesEditContext {
   struct Findings {
     var links: [LinkReport] = []
     var warnings: [String] = []
+
+    /// The objections of the ``LastingAddressCheck``, on which the caller decides.
+    var risks: [Objection] = []
   }
 
   private typealias Endpoints = [NodeID: [LinkEndpoint]]
@@ -16,6 +19,7 @@ struct LinkPreflight: UsesEditContext {
 
   /// The new configuration.
   private let file: Configuration
+  private let addressesInUse: AddressTable
 
   /// The pings to new addresses, and the check of `knet_mtu`; each is nil if it is not needed.
   private var probes: NewNetworkCheck?
@@ -40,6 +44,7 @@ struct LinkPreflight: UsesEditContext {
     guard let state, !context.perChange.alreadyChecked.contains(.links) else { return nil }
     self.context = context
     self.file = file
+    addressesInUse = state.addressesInUse
     let resolver = context.options.host?.resolver
     let forced = context.perChange.forced
     probes = NewNetworkCheck(from: live, to: file, in: state, resolver: resolver, forced: forced)
@@ -73,7 +78,19 @@ struct LinkPreflight: UsesEditContext {
 
   /// Runs the checks; throws if one refuses the change.
   func run(on nodes: ProbingNodes) throws(SafeEditError) -> Findings {
-    let endpoints = try nodes.endpoints(at: links?.finalAddresses ?? remainingAddresses)
+    let addresses = links?.finalAddresses ?? remainingAddresses
+    let endpoints = try nodes.endpoints(at: addresses)
+    var findings = try test(on: nodes, endpoints)
+    let check = LastingAddressCheck(file: file, endpoints: endpoints)
+    if check.hasNodeAtRisk {
+      findings.risks = check.objections(comparedTo: try nodes.endpoints(at: addressesInUse))
+    }
+    return findings
+  }
+
+  private func test(on nodes: ProbingNodes, _ endpoints: Endpoints) throws(SafeEditError)
+    -> Findings
+  {
     // A rehearsal needs a new link, and an agent at both of its ends.
     if let links, case .members(let group) = nodes {
       return try rehearse(links, on: group, endpoints)

@@ -41,6 +41,7 @@ struct OneFile: FilesToChange, UsesEditContext {
       let findings = try LinkPreflight(of: edit, context)?.run(on: .thisNode(node, machine))
     {
       checks.newLinks = findings.links
+      checks.risks = findings.risks
       checks.warnings += findings.warnings
     }
     // The last check is for a new change of the file of a stopped corosync, and not for a copy of

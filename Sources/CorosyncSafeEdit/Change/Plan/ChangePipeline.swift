@@ -30,13 +30,14 @@ struct ChangePipeline: UsesEditContext {
       let draft = try ChangePlan(for: nodes.situation, allowing: methods, context.planOptions)
 
       // 3. Check the meaning of the change, each node's part in it, and its restarts.
-      let review = try reviewer?.review(draft)
+      let review = try reviewer?.review(draft, in: nodes.situation)
       guard var plan = try nodes.check(draft.warning(review?.warningsOfMembers ?? [])) else {
         attempt.scope = .allMembers
         continue
       }
       if let keys = reviewer?.pendingKeys(after: plan) { plan.edit.pendingKeys = keys }
       if let restarts { plan = try restarts.check(plan) }
+      if let reviewer { plan = plan.warning(try reviewer.checkRisks(of: plan)) }
       plan.completeEdit(
         with: reviewer?.presentation(of: plan, review), confirmWithin: perChange.confirmWithin)
 

@@ -22,8 +22,22 @@ struct PlanReviewer: UsesEditContext {
   let notesOfCopy: [String]
 
   /// Throws if the meaning of a change refuses it, or if the members are in no state for new work.
-  func review(_ plan: ChangePlan) throws(SafeEditError) -> Review {
-    Review(shown: try reviewMeaning(of: plan), warningsOfMembers: try checkMembers(for: plan))
+  func review(_ plan: ChangePlan, in situation: Situation) throws(SafeEditError) -> Review {
+    let warningOfAge = try checkAge(of: situation.request, in: plan)
+    var shown = try reviewMeaning(of: plan)
+    shown.warn([warningOfAge].compactMap(\.self))
+    return Review(shown: shown, warningsOfMembers: try checkMembers(for: plan))
+  }
+
+  /// Throws if the nodes' checks of a plan have found a risk that refuses it; returns warnings.
+  func checkRisks(of plan: ChangePlan) throws(SafeEditError) -> [String] {
+    guard plan.changesFile else { return [] }
+    if isLoaded, isNewChange(plan) {
+      let ofRollback = SharedFileRollbackCheck(localNode: localNode).objection(to: plan.edit)
+      try ChangeReview(objections: plan.checks.risks + [ofRollback].compactMap(\.self))
+        .refuseObjections(except: perChange.forced)
+    }
+    return plan.checks.risks.map(\.headline)
   }
 
   /// Returns the keys that will wait for a restart after a checked plan; nil if there is nothing to
@@ -53,27 +67,46 @@ struct PlanReviewer: UsesEditContext {
     guard plan.changesFile else { return ShownPlan() }
     var change = ReviewedChange(plan.edit, besides: request.work, context)
     change.restartsCorosync = methods.contains(.restart)
+    change.isWayBack = isWayBack
     // The nodes of a machine's first file are not added to a cluster, nor is the example's removed.
     let isFirstFile = plan.edit.isForNextStart && plan.edit.live.isExample
     let review = isFirstFile ? DeviceReview(change).review : ChangeReview(of: change)
-    let bringsNodesTogether = isOfRenumbering || options.unifiesFiles
-    let onlyLoadsFile = plan.phases.contains(.reload)
-    if change.isLoaded, !bringsNodesTogether, !onlyLoadsFile {
-      try review.refuseObjections(except: perChange.forced)
+    if isLoaded, !onlyCatchesUp(plan) {
+      try review.refuseObjections(except: perChange.forced.union(request.waivedChecks))
     }
     var shown = review.withoutRefusal
-    if change.isLoaded, !isOfRenumbering { shown.afterwards += plan.edit.tasksForAbsentNodes }
-    shown.warn([warningOfOlderCopy(in: plan.edit)].compactMap(\.self))
+    if isLoaded, !isOfRenumbering { shown.afterwards += plan.edit.tasksForAbsentNodes }
     return shown
   }
 
-  /// Returns nil unless a file of unknown origin undoes the last change, and does not own the cluster.
-  private func warningOfOlderCopy(in edit: PreparedEdit) -> String? {
-    guard case .candidate(let bytes, base: nil) = request.content, request.versionRole != .ignored
+  /// Throws if a file of unknown origin seems to be an older copy; returns a warning if it is accepted.
+  ///
+  /// `planned` is the request from which the plan was made, which knows the origin of an edit on disk.
+  private func checkAge(of planned: EditRequest, in plan: ChangePlan) throws(SafeEditError)
+    -> String?
+  {
+    guard plan.changesFile, case .candidate(let bytes, base: nil) = planned.content,
+      request.versionRole != .ignored,
+      let sign = OutdatedBaseCheck(localNode: localNode)
+        .signOfAge(in: configuration(bytes), plan.edit.live, plan.edit.snapshot)
     else { return nil }
-    return OutdatedBaseCheck(localNode: localNode)
-      .warning(about: configuration(bytes), edit.live, edit.snapshot)
+    guard isNewChange(plan), !perChange.forced.contains(.base) else { return sign.reason }
+    throw .staleCandidate(base: sign.base, live: plan.edit.snapshot, reason: sign.reason)
   }
+
+  /// True if a running cluster loads the new file.
+  private var isLoaded: Bool { cluster != nil && !role.isPreview }
+
+  /// True if the request brings back a content that the cluster has or had.
+  private var isWayBack: Bool { request.waivedChecks.isSuperset(of: CheckName.preventive) }
+
+  /// True if a plan brings the nodes together, or only loads what the file has already.
+  private func onlyCatchesUp(_ plan: ChangePlan) -> Bool {
+    isOfRenumbering || options.unifiesFiles || plan.phases.contains(.reload)
+  }
+
+  /// True if the checks that prevent a mistake apply to a plan.
+  private func isNewChange(_ plan: ChangePlan) -> Bool { !isWayBack && !onlyCatchesUp(plan) }
 
   /// Throws if the pmxcfs of a Proxmox VE member is in no state for a change; returns warnings.
   private func checkMembers(for plan: ChangePlan) throws(SafeEditError) -> [String] {

@@ -21,8 +21,8 @@ struct OutdatedBaseCheck: ReadsLocalNode {
     else { return }
     let last = try rethrowing(version > current ? nil : lastChange(to: snapshot))
     let before = last.map { configuration($0.base) }
-    // A candidate that equals the content before the last change is not stale: it undoes that
-    // change.
+    // A candidate that equals the content before the last change may be meant to undo that change;
+    // see `signOfAge`.
     if let before, before.changes(to: candidate).isEmpty { return }
     if version < current {
       throw .staleCandidate(
@@ -38,22 +38,30 @@ struct OutdatedBaseCheck: ReadsLocalNode {
     }
   }
 
-  /// Returns the warning for a candidate that undoes the last change; nil for other candidates.
+  /// Returns why a candidate that ``refuse(_:base:_:_:)`` accepts may still be an older copy.
   ///
-  /// That may be meant, but an older copy of the file looks the same.
-  func warning(about candidate: Configuration, _ live: Configuration, _ snapshot: Snapshot)
-    -> String?
+  /// `base` is the content from which it seems to be made; nil if that is unknown.
+  func signOfAge(in candidate: Configuration, _ live: Configuration, _ snapshot: Snapshot)
+    -> (reason: String, base: [UInt8]?)?
   {
     // A user who has raised the version above the current one has seen that file.
-    guard candidate.version <= live.version, let last = try? lastChange(to: snapshot) else {
+    guard candidate.version <= live.version else { return nil }
+    if let last = try? lastChange(to: snapshot) {
+      let before = configuration(last.base)
+      if before.changes(to: candidate).isEmpty, !before.changes(to: live).isEmpty {
+        let reason =
+          "the new file has the settings from before change \(store.name(ofChange: last.id)), "
+          + "and undoes it: \(escaped(last.command))"
+        return (reason, last.base)
+      }
+    }
+    guard let current = live.configVersion, candidate.index.pair(.configVersion) == nil else {
       return nil
     }
-    let before = configuration(last.base)
-    guard before.changes(to: candidate).isEmpty, !before.changes(to: live).isEmpty else {
-      return nil
-    }
-    return "the new file has the settings from before change \(store.name(ofChange: last.id)), "
-      + "and undoes it: \(escaped(last.command))"
+    let reason =
+      "the new file has no config_version, but the live file has \(current), so it may be an "
+      + "older copy that undoes later changes"
+    return (reason, nil)
   }
 
   /// Returns the change that wrote the current content, and the content before it; nil if the

@@ -25,12 +25,7 @@ struct AddedNodeReview {
     }
     let pacemaker = change.pacemaker()
     let hasForeignCIBRisk = pacemaker != nil && change.work.newcomer?.getsFile != true
-    if hasForeignCIBRisk, change.isOfRunningCluster {
-      review.shown.warn([
-        "if \(list(nodes.map { escaped($0.label) }, "or")) has a CIB of its own, that can replace "
-          + "the cluster's with all resources; put it aside before Pacemaker starts there"
-      ])
-    }
+    if hasForeignCIBRisk, change.isOfRunningCluster { review = reviewOfCIBs(on: nodes) }
     let lastSteps = stepsToStart(pacemaker, puttingCIBAside: hasForeignCIBRisk)
     let otherTools = tasksInOtherTools()
     review.shown.afterwards = nodes.flatMap { node in
@@ -42,6 +37,52 @@ struct AddedNodeReview {
       ]
     }
     return review
+  }
+}
+
+// MARK: The CIB of a used machine
+
+extension AddedNodeReview {
+  /// Objects to each machine whose CIB is seen to be newer than the cluster's, and warns of others.
+  ///
+  /// A machine may not exist yet, and the package of Pacemaker makes a CIB too.
+  private func reviewOfCIBs(on nodes: [Node]) -> ChangeReview {
+    var review = ChangeReview()
+    if change.isLoaded, let own = change.pacemakerOfCluster()?.version {
+      review.objections = zip(nodes, machines(of: nodes)).compactMap { node, machine in
+        machine.flatMap { objection(toCIBOn: $0, of: node, besides: own) }
+      }
+    }
+    let others = nodes.map(\.label).filter { !review.objections.map(\.node).contains($0) }
+    if others.isEmpty { return review }
+    review.shown.warn([
+      "if \(list(others.map { escaped($0) }, "or")) has a CIB of its own, that can replace "
+        + "the cluster's with all resources; put it aside before Pacemaker starts there"
+    ])
+    return review
+  }
+
+  /// Returns the state of each node's machine; nil for one that can't be asked.
+  private func machines(of nodes: [Node]) -> [MachineState?] {
+    if let newcomer = change.work.newcomer { return [newcomer.report] }
+    guard let reach = change.reach else { return [] }
+    return reach.reports(of: nodes.map { reach.destination(of: $0) }).map { try? $0.get() }
+  }
+
+  private func objection(toCIBOn machine: MachineState, of node: Node, besides own: CIBVersion)
+    -> Objection?
+  {
+    guard let version = machine.pacemaker?.version, version > own else { return nil }
+    let commands = ShellCommand(inOrder: [
+      "systemctl stop pacemaker", PacemakerFacts.commandToPutAside,
+    ])
+    let place = CommandPlace(name: node.label, shell: machine.shell)
+    return Objection(
+      forcedBy: CheckName.foreignCIB,
+      "its own CIB (\(version)) would replace the cluster's (\(own)), with all resources, when "
+        + "Pacemaker starts there",
+      advice: "to put it aside, \(place.advice(toRun: commands))"
+    ).on(node.label)
   }
 }
 

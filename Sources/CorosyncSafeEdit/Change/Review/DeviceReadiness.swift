@@ -2,21 +2,26 @@ import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
 
-/// The nodes of a new file that are seen to have what a quorum device needs.
+/// What the nodes of a new file are seen to have, or to lack, of what a quorum device needs.
 ///
-/// A node that can't be asked is in neither set.
+/// The keys are the labels of the nodes. A node that can't be asked has no entry.
 struct DeviceReadiness {
-  /// The labels of the nodes on which corosync-qdevice is installed.
-  private(set) var withPackage: Set<String> = []
+  /// Whether corosync-qdevice is installed.
+  private var hasPackage: [String: Bool] = [:]
 
-  /// The labels of the nodes that have a valid certificate for the cluster.
-  private(set) var withCertificates: Set<String> = []
+  /// Whether the node has a valid certificate for the cluster.
+  private var hasCertificates: [String: Bool] = [:]
 
-  /// Asks the nodes, unless there is no ssh or the file is not that of this machine's corosync.
+  var withPackage: Set<String> { Set(hasPackage.filter(\.value).keys) }
+  var withCertificates: Set<String> { Set(hasCertificates.filter(\.value).keys) }
+
+  /// Asks the nodes, unless the file is not that of this machine's corosync; without ssh, only this one.
   static func ask(about change: ReviewedChange) -> DeviceReadiness {
+    guard change.isLoaded || change.localNode.setup.isFileOfStoppedDaemon else {
+      return DeviceReadiness()
+    }
+    guard var reach = change.reach else { return lacksOfThisNode(in: change) }
     var readiness = DeviceReadiness()
-    guard change.isLoaded || change.localNode.setup.isFileOfStoppedDaemon, var reach = change.reach
-    else { return readiness }
     // A shorter list is not worth a prompt for a password.
     reach.isInteractive = false
     let own = change.state?.localNode ?? ThisMachine().node(in: change.new)?.id?.value
@@ -24,16 +29,58 @@ struct DeviceReadiness {
       at: change.new.nodes.map { reach.destination(of: $0) }, from: own,
       state: change.store.journal.directory.path)
     let states = machines.states(MachineState.Request(services: [.device]))
-    for case (let machine, .success(let state)) in zip(machines, states)
-    where state[.device].isInstalled {
-      readiness.withPackage.insert(machine.label)
+    for case (let machine, .success(let state)) in zip(machines, states) {
+      readiness.hasPackage[machine.label] = state[.device].isInstalled
     }
     guard let cluster = change.new.totem.clusterName?.value else { return readiness }
     let answers = machines.answers(to: .machine(.device(.readCertificates(cluster: cluster))))
-    for case (let machine, .success(.output(let chain))) in zip(machines, answers)
-    where !chain.isEmpty {
-      readiness.withCertificates.insert(machine.label)
+    for case (let machine, .success(.output(let chain))) in zip(machines, answers) {
+      readiness.hasCertificates[machine.label] = !chain.isEmpty
     }
     return readiness
+  }
+
+  /// Notes only what this node lacks, because the tasks for the other nodes remain in any case.
+  private static func lacksOfThisNode(in change: ReviewedChange) -> DeviceReadiness {
+    var readiness = DeviceReadiness()
+    guard let label = change.new.node(change.state?.localNode)?.label, let files = change.files()
+    else { return readiness }
+    let service = try? change.machineOfCluster?.state(of: .device)
+    if service?.isInstalled == false { readiness.hasPackage[label] = false }
+    // NSS has two formats of its database.
+    let databases = ["cert9.db", "cert8.db"].map {
+      "\(QdeviceStatusReader.certificateFolder)/\($0)"
+    }
+    if !databases.contains(where: files.exists), files.failures.isEmpty {
+      readiness.hasCertificates[label] = false
+    }
+    return readiness
+  }
+
+  /// Returns the objections to what some nodes are known to lack for a device.
+  func objections(to device: QuorumDevice, on nodes: [String]) -> [Objection] {
+    func lacking(_ facts: [String: Bool]) -> String? {
+      let names = nodes.filter { facts[$0] == false }.map { escaped($0) }
+      return names.isEmpty ? nil : list(names)
+    }
+    let setup: ShellCommand =
+      "corosync-edit qdevice setup \(device.net.host?.withoutSecret ?? "HOST")"
+    var objections: [Objection] = []
+    if let names = lacking(hasPackage) {
+      objections.append(
+        Objection(
+          forcedBy: DevicePreflight.CheckID.package,
+          "corosync-qdevice is not installed on \(names), so the device can't vote there",
+          advice: "install that package first"))
+    }
+    if device.net.usesTLS, let names = lacking(hasCertificates) {
+      objections.append(
+        Objection(
+          forcedBy: DevicePreflight.CheckID.certificates,
+          "there are no valid certificates in \(QdeviceStatusReader.certificateFolder) on "
+            + "\(names), so the device can't vote there",
+          advice: "to create them and start the device: \(here: setup)"))
+    }
+    return objections
   }
 }

@@ -13,11 +13,13 @@ struct DeviceReview {
     switch (change.old.quorum.device, change.new.quorum.device) {
     case (nil, nil): break
     case (nil, let device?):
-      review = reviewOfSetup(of: device, replacing: nil)
-      review.shown.prerequisites = prerequisites(of: device)
+      let readiness = DeviceReadiness.ask(about: change)
+      review = reviewOfSetup(of: device, replacing: nil, readiness)
+      review.shown.prerequisites = prerequisites(of: device, readiness)
       review.shown.afterwards = tasksToStart(device)
     case (let old?, let new?):
-      review = reviewOfSetup(of: new, replacing: old)
+      let beginsTLS = new.net.usesTLS && !old.net.usesTLS
+      review = reviewOfSetup(of: new, replacing: old, beginsTLS ? .ask(about: change) : nil)
       // With ssh, the plan offers to restart corosync-qdevice.
       let canRestart = change.isLoaded && change.reach != nil
       if !canRestart { review.shown.afterwards = tasksToRestart }
@@ -31,28 +33,50 @@ struct DeviceReview {
 // MARK: Faults of the setup
 
 extension DeviceReview {
-  private func reviewOfSetup(of device: QuorumDevice, replacing old: QuorumDevice?) -> ChangeReview
-  {
+  private func reviewOfSetup(
+    of device: QuorumDevice, replacing old: QuorumDevice?, _ readiness: DeviceReadiness?
+  ) -> ChangeReview {
     var review = ChangeReview()
     // An editor that reads no files of its machine can't judge the setup.
     guard change.files() != nil else { return review }
+    var faults: [Objection] = []
+    if change.isLoaded {
+      // The machine of an added node may be set up after the file is written.
+      faults += readiness?.objections(to: device, on: change.old.nodes.map(\.label)) ?? []
+      faults += [objection(toHostOf: device.net, replacing: old?.net)].compactMap(\.self)
+    }
     let cluster = old == nil && change.isLoaded ? change.cluster : nil
-    let faults: [Objection]
     do {
-      faults = try DevicePreflight.objections(
+      faults += try DevicePreflight.objections(
         to: settings(of: device, differingFrom: old), addedTo: cluster)
     } catch {
       review.shown.warn(["could not check that corosync accepts a quorum device: \(error)"])
-      return review
     }
-    for fault in faults {
-      if refusesChange(fault) {
-        review.objections.append(fault)
-      } else if !isCuredByRestart(fault) {
-        review.shown.warn([fault.headline])
-      }
+    faults.removeAll(where: isCuredByRestart)
+    if let cost = costOfMissingVote {
+      review.objections = faults.map { $0.risking(cost) }
+    } else {
+      review.shown.warn(faults.map(\.headline))
     }
     return review
+  }
+
+  /// Returns an objection if the host or the port is new, and accepts no connection from this node.
+  private func objection(toHostOf net: QuorumDeviceNet, replacing old: QuorumDeviceNet?)
+    -> Objection?
+  {
+    let port = net.portInEffect
+    guard let host = net.host?.value, host != old?.host?.value || port != old?.portInEffect,
+      let reader = change.localNode.host
+    else { return nil }
+    let addresses = IPAddress(host).map { [$0] } ?? reader.resolver?.addresses(of: host) ?? []
+    // A name that does not resolve has its own objection.
+    guard !addresses.isEmpty, reader.acceptsConnection(addresses, port) == false else { return nil }
+    return Objection(
+      forcedBy: DevicePreflight.CheckID.hostUnreachable,
+      "this node can't reach corosync-qnetd at \(redacted(host)), TCP port \(port), so the device "
+        + "could not vote",
+      advice: "check the address, start corosync-qnetd there, and open that port in the firewalls")
   }
 
   /// Returns those of the settings that ``DevicePreflight`` judges, and that are new.
@@ -65,20 +89,24 @@ extension DeviceReview {
       settings.host = host
       settings.hostAddresses = resolver.addresses(of: host)
     }
-    if !device.net.usesTLS { settings.encryption = .off }
     settings.heuristics.commands = device.heuristics.commands.sorted { $0.key < $1.key }
       .filter { name, line in line.value != old?.heuristics.commands[name]?.value }
       .map { name, line in DeviceHeuristics.Command(name, line.value) }
     return settings
   }
 
-  /// True for a fault that the caller does not accept, or that costs a vote which works now.
-  private func refusesChange(_ fault: Objection) -> Bool {
-    if change.work.requiresWorkingDevice { return true }
-    guard fault.id == DevicePreflight.CheckID.host.rawValue else { return false }
-    let replacesVotingDevice =
-      change.old.quorum.device != nil && change.state?.hasDeviceVote == true
-    return replacesVotingDevice || QuorumSettings(change.old).twoNode
+  /// What a device without a vote would cost, as one clause; nil if its faults are only warnings.
+  ///
+  /// Tools write the file before they set the device up, which is fine if the cluster can do without it.
+  private var costOfMissingVote: String? {
+    if change.old.quorum.device != nil {
+      guard change.state?.hasDeviceVote == true else { return nil }
+      return "the device can lose its vote, at the latest when corosync-qdevice restarts"
+    }
+    let needsVote =
+      change.isWayBack
+      ? QuorumSettings(change.old).twoNode : QuorumSettings(change.new).needsDeviceToSurviveFailure
+    return needsVote ? "until the device votes, the failure of one node costs quorum" : nil
   }
 
   private func isCuredByRestart(_ fault: Objection) -> Bool {
@@ -90,10 +118,11 @@ extension DeviceReview {
 
 extension DeviceReview {
   /// Returns the prerequisites that are not known to be met.
-  private func prerequisites(of device: QuorumDevice) -> [ShownPlan.Tasks] {
+  private func prerequisites(of device: QuorumDevice, _ readiness: DeviceReadiness)
+    -> [ShownPlan.Tasks]
+  {
     guard let host = device.net.host?.value else { return [] }
     let nodes = change.new.nodes.map(\.label)
-    let readiness = DeviceReadiness.ask(about: change)
     var tasks: [ShownPlan.Tasks] = []
     let withoutPackage = nodes.filter { !readiness.withPackage.contains($0) }
     if nodes.isEmpty || !withoutPackage.isEmpty {
@@ -169,6 +198,9 @@ extension DeviceReview {
 }
 
 extension QuorumDeviceNet {
+  /// The TCP port of corosync-qnetd.
+  var portInEffect: UInt16 { port.flatMap { UInt16($0.value) } ?? Self.defaultPort }
+
   /// False if `tls` is off, in any of its spellings.
   var usesTLS: Bool { !["off", "no", "0"].contains(tls?.value.lowercased()) }
 }

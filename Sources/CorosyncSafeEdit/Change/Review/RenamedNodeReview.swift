@@ -27,6 +27,8 @@ struct RenamedNodeReview {
       let naming = hasNewHostName ? nil : "set the host name of the machine: \(command)"
       if change.isForProxmox {
         review.shown = review.shown.adding(planOnProxmox(for: renaming, naming, hostName: hostName))
+        let objection = objection(toLeavingGuestsOf: renaming, hasNewHostName: hasNewHostName)
+        review.objections += [objection].compactMap(\.self)
       } else {
         review.shown.afterwards.append(tasks(after: renaming, naming))
       }
@@ -93,6 +95,30 @@ struct RenamedNodeReview {
     let tasks = rename.tasks(hostNameTask: naming, canReboot: isSafeToReboot(renaming.node))
     plan.afterwards = [Tasks(tasks, "\(place), in this order")]
     return plan
+  }
+
+  /// Returns nil if the node has no guests, or if its machine has lost them already.
+  private func objection(toLeavingGuestsOf renaming: Renaming, hasNewHostName: Bool) -> Objection? {
+    guard change.store.isOfProxmox, let files = change.files() else { return nil }
+    if hasNewHostName {
+      // A node makes its directory when its services start with the new name.
+      let runsWithNewName = files.exists("/etc/pve/nodes/\(renaming.new)")
+      // The only node has no other to migrate to, and must be renamed for corosync to start.
+      if runsWithNewName || change.old.nodes.count == 1 { return nil }
+    }
+    let guests = ProxmoxGuest.all(of: renaming.old, in: files)
+    let (old, new) = (escaped(renaming.old), escaped(renaming.new))
+    let problem: String
+    if !guests.isEmpty {
+      problem = "\(old) has \(guests.names), which it would not find as \(new)"
+    } else if let failure = files.failures.first {
+      problem = "\(old) may have guests, which it would not find as \(new): \(failure)"
+    } else {
+      return nil
+    }
+    return Objection(
+      forcedBy: RuleID.nodeLosesGuests, problem, advice: "first migrate its guests to other nodes"
+    ).risking("they can't be started or managed until you move their files, as the plan describes")
   }
 
   /// True if the reboot of a node costs no other member its quorum; false if they are unknown.

@@ -24,6 +24,9 @@ struct ReviewedChange: ReadsLocalNode {
   /// True if the command restarts corosync where that is needed.
   var restartsCorosync = false
 
+  /// True if the new file is one that the cluster has run before.
+  var isWayBack = false
+
   init(from old: Configuration, to new: Configuration, on localNode: LocalNode) {
     self.localNode = localNode
     self.old = old.withoutSecrets
@@ -114,6 +117,11 @@ extension ReviewedChange {
 
   /// Returns the state of Pacemaker here; nil if it neither runs nor has a configuration.
   func pacemaker() -> PacemakerFacts? { files().flatMap(PacemakerFacts.read) }
+
+  /// Returns the state of Pacemaker here; nil unless the running cluster uses it.
+  func pacemakerOfCluster() -> PacemakerFacts? {
+    isOfRunningCluster ? localNode.host?.pacemaker(usedWith: old) : nil
+  }
 
   /// Returns the tasks for other tools' lists of hosts; nil if the file is not the cluster's.
   func hostLists() -> HostListTasks? {

@@ -30,10 +30,5 @@ package struct WorkOfCaller: Sendable {
   /// True if the caller stops corosync-qdevice, and deletes its certificates.
   package var stopsDevice = false
 
-  /// True if the caller is the command for the device, which expects its setup to be complete.
-  ///
-  /// On other routes people may write the file first, so most faults of the setup are only warnings.
-  package var requiresWorkingDevice = false
-
   package init() {}
 }

@@ -6,4 +6,11 @@ extension CheckName {
   /// They prevent a mistake, or harm at a later failure. So they never stand in the way of a
   /// restore, a copy, a repair, the removal of lost nodes, or work that has begun.
   static let preventive = Set(Hazard.ID.preventive.map { CheckName($0) })
+    .union([.addressNotPersistent, .csync2CopiesKey, .foreignCIB, .twoNodeWithoutFencing])
+    .union(ofDeviceSetup.map { CheckName($0) })
+    .union([CheckName(SeparationCheck.volumesUnknown)])
+
+  private static let ofDeviceSetup: [DevicePreflight.CheckID] = [
+    .certificates, .hostUnreachable, .nameTaken, .package, .program, .runningOption,
+  ]
 }

@@ -37,6 +37,18 @@ extension CheckName {
   /// The new file was made from an older content than the current one.
   static let base: CheckName = "base"
 
+  /// A node is left only with addresses that a reboot may remove.
+  static let addressNotPersistent: CheckName = "address-not-persistent"
+
+  /// csync2 would copy a new key to a host that is not a node.
+  static let csync2CopiesKey: CheckName = "csync2-copies-key"
+
+  /// The machine of an added node has a CIB that would replace the cluster's.
+  static let foreignCIB: CheckName = "foreign-cib"
+
+  /// `two_node` is enabled while Pacemaker has fencing disabled.
+  static let twoNodeWithoutFencing: CheckName = "two-node-without-fencing"
+
   /// The file has several hard links.
   static let hardLinks: CheckName = "hard-links"
 

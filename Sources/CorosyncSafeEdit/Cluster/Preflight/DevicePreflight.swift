@@ -11,23 +11,23 @@ package enum DevicePreflight {
     /// The running daemon has an option in effect that excludes a device.
     case runningOption = "device-option-running"
     case host = "device-host-unknown"
+    case hostUnreachable = "device-host-unreachable"
+    case package = "device-package-missing"
     case program = "device-program-missing"
+    /// The qnetd host has signed a certificate for another cluster of the same name.
+    case nameTaken = "device-name-taken"
   }
 
   /// Returns the objections to settings, all of which `--force` can override.
   ///
-  /// `cluster` is the running cluster if it gets its first device, else nil. `getsCertificates` is
-  /// true if the caller makes missing certificates.
+  /// `cluster` is the running cluster if it gets its first device, else nil.
   static func objections(
-    to settings: DeviceSettings, addedTo cluster: (any ClusterRuntime)? = nil,
-    getsCertificates: Bool = false
+    to settings: DeviceSettings, addedTo cluster: (any ClusterRuntime)? = nil
   ) throws(RuntimeError) -> [Objection] {
     let ofSettings =
       [objectionToHost(in: settings)].compactMap(\.self) + objectionsToPrograms(in: settings)
     guard let cluster else { return ofSettings }
-    let ofOption = try objectionToRunningOption(of: cluster)
-    let ofCertificates = getsCertificates ? nil : objectionToCertificates(for: settings)
-    return [ofCertificates, ofOption].compactMap(\.self) + ofSettings
+    return [try objectionToRunningOption(of: cluster)].compactMap(\.self) + ofSettings
   }
 
   private static func objectionToHost(in settings: DeviceSettings) -> Objection? {
@@ -54,19 +54,6 @@ package enum DevicePreflight {
           + " on this machine, so the heuristics would fail",
         advice: "install it on every node first, or correct the path")
     }
-  }
-
-  private static func objectionToCertificates(for settings: DeviceSettings) -> Objection? {
-    let database = QdeviceStatusReader.certificateFolder
-    // NSS has two formats of its database.
-    let files = ["cert9.db", "cert8.db"].map { "\(database)/\($0)" }
-    if settings.encryption == .off || files.contains(where: { access($0, R_OK) == 0 }) {
-      return nil
-    }
-    return Objection(
-      forcedBy: CheckID.certificates,
-      "there are no certificates in \(database), so corosync-qdevice can't start on this node",
-      advice: "create them with corosync-qdevice-net-certutil, or add --tls off")
   }
 
   /// Returns an objection if corosync runs with an option that excludes a device.

@@ -87,8 +87,8 @@ extension MachineDiagnostics {
       deviceHost = ReachabilityProbe.Answer.none
       return
     }
-    let port = device.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
-    deviceHost = ReachabilityProbe.answers(of: [(address, port)], within: .seconds(1))[0]
+    let place = (address, device.portInEffect)
+    deviceHost = ReachabilityProbe.answers(of: [place], within: .seconds(1))[0]
     if deviceHost == .accepted { _ = readDeviceState() }
   }
 

@@ -58,6 +58,13 @@ public struct Objection: Error, Hashable, CustomStringConvertible {
     isForcible ? Objection(node: node, id: id, message: message, advice: advice) : self
   }
 
+  /// Returns this objection with the risk of overriding it.
+  func risking(_ risk: String) -> Objection {
+    var objection = self
+    objection.risk = risk
+    return objection
+  }
+
   /// Returns this objection with a text before its message.
   func prefixed(_ text: String) -> Objection {
     var objection = self

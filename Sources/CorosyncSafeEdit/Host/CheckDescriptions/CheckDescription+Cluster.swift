@@ -88,7 +88,36 @@ extension CheckDescription {
       "base",
       """
       The live file has changed since the candidate for apply was created. Those changes would be \
-      lost; --merge keeps them.
+      lost; --merge keeps them. A candidate also counts as older if it only undoes the last change, \
+      or if it lacks the config_version that the live file has. --owned skips this check.
+      """),
+    CheckDescription(
+      "address-not-persistent",
+      """
+      A node loses the last link whose address is in its network configuration. Its other addresses \
+      were set by hand or are temporary, so it could not rejoin after a reboot. Make one of them \
+      permanent first. An address from DHCP only gets a warning.
+      """),
+    CheckDescription(
+      "two-node-without-fencing",
+      """
+      The change enables two_node while Pacemaker has fencing disabled. If the two nodes lose \
+      contact, both stay quorate and run all resources. Configure and enable fencing first, or use \
+      a quorum device. Adding the second node only gets a note.
+      """),
+    CheckDescription(
+      "foreign-cib",
+      """
+      The machine of an added node has a CIB with a higher admin_epoch or epoch than the \
+      cluster's. When Pacemaker starts there, that CIB replaces the cluster's, with all resources. \
+      Move /var/lib/pacemaker/cib away on that machine, or use "corosync-edit node add", which \
+      does so.
+      """),
+    CheckDescription(
+      "csync2-copies-key",
+      """
+      csync2 copies the authkey to a host that is not a node, so its next run would give that host \
+      the renewed key. Remove the host from csync2.cfg on every node first.
       """),
     CheckDescription(
       "hard-links",
@@ -130,8 +159,29 @@ extension CheckDescription {
     CheckDescription(
       "device-certificates",
       """
-      This node has no certificates for corosync-qdevice, which can't start without them. Use \
-      "corosync-edit qdevice setup", or give "--tls off" to "qdevice add".
+      A node has no valid certificates for corosync-qdevice, so the device can't vote there. Use \
+      "corosync-edit qdevice setup", or give "--tls off" to "qdevice add". Like the other faults of \
+      a device's setup, this refuses a change if the device votes now, or if the cluster needs the \
+      new device to survive the failure of a node. Otherwise it is a warning.
+      """),
+    CheckDescription(
+      "device-package-missing",
+      "corosync-qdevice is not installed on a node, so the device can't vote there. Install it."),
+    CheckDescription(
+      "device-host-unreachable",
+      """
+      The new host or port of the quorum device accepts no TCP connection from this node. A running \
+      corosync-qdevice keeps its old connection, so the vote may be lost only at the next reboot. \
+      Check the address, corosync-qnetd and the firewalls.
+      """),
+    CheckDescription(
+      "device-name-taken",
+      """
+      The qnetd host has a certificate for this cluster's name that no node of this cluster has. \
+      corosync-qnetd tells clusters apart only by name, so another cluster of that name would lose \
+      its vote, even if it is stopped now. Use another host or cluster_name. Override this if the \
+      file, /etc/corosync/qnetd/nssdb/cluster-NAME.crt, is a leftover, as after "pvecm qdevice \
+      remove".
       """),
     CheckDescription(
       "device-option-running",

@@ -24,6 +24,10 @@ enum DeviceTask: Codable, Hashable, Sendable {
   case request(cluster: String)
   /// On the host: print the certificate for a request.
   case sign(cluster: String, request: Data)
+  /// On the host: print the certificate that was signed last for a name; nothing if there is none.
+  case readSigned(cluster: String)
+  /// On the host: replace the file of that certificate; an empty one removes the file.
+  case replaceSigned(cluster: String, certificate: Data)
   /// Take the signed certificate, and print it with its private key.
   case takeCertificate(Data)
   /// Take a certificate with its private key.
@@ -46,6 +50,11 @@ enum DeviceTask: Codable, Hashable, Sendable {
   case setTimeout(milliseconds: UInt32?)
 
   private static let authority = "/etc/corosync/qnetd/nssdb/qnetd-cacert.crt"
+
+  /// Returns the file in which the host keeps a cluster's certificate, as one word of a script.
+  private static func signedFile(of cluster: String) -> String {
+    "/etc/corosync/qnetd/nssdb/cluster-\(command: "\(cluster)").crt"
+  }
 
   /// The first lines of every script: its helper functions, and `$d` for the certificates'
   /// directory.
@@ -80,7 +89,9 @@ enum DeviceTask: Codable, Hashable, Sendable {
 
   private var input: Data {
     switch self {
-    case .begin(let data), .sign(_, let data), .takeCertificate(let data), .takePair(let data): data
+    case .begin(let data), .sign(_, let data), .takeCertificate(let data), .takePair(let data),
+      .replaceSigned(_, let data):
+      data
     default: Data()
     }
   }
@@ -131,13 +142,17 @@ enum DeviceTask: Codable, Hashable, Sendable {
       // and only a new file counts as success. That move may fail, if only a container can write
       // there.
       """
-      c=/etc/corosync/qnetd/nssdb/cluster-\(command: "\(cluster)").crt
+      c=\(Self.signedFile(of: cluster))
       [ ! -e "$c" ] || mv "$c" "$c.before" 2>/dev/null
       reading corosync-qnetd-certutil -s -n \(command: "\(cluster)")
       [ -s "$c" ] || { [ ! -e "$c.before" ] || mv "$c.before" "$c"; echo "$o"; exit 1; }
       rm -f "$c.before"
       cat "$c"
       """
+    case .readSigned(let cluster):
+      "c=\(Self.signedFile(of: cluster)); [ ! -e \"$c\" ] || cat \"$c\""
+    case .replaceSigned(let cluster, let certificate):
+      "\(certificate.isEmpty ? "rm -f " : "cat >")\(Self.signedFile(of: cluster))"
     case .takeCertificate:
       """
       reading corosync-qdevice-net-certutil -M

@@ -45,6 +45,11 @@ public struct HostReader: Sendable {
   /// Returns true if a machine answers at one of some addresses or host names.
   var isAnyAnswering: @Sendable (_ hosts: [String]) -> Bool = { _ in false }
 
+  /// Returns true if a TCP port accepts a connection at one of some addresses; nil if not tested.
+  var acceptsConnection: @Sendable (_ addresses: [IPAddress], _ port: UInt16) -> Bool? = { _, _ in
+    nil
+  }
+
   /// Returns a new reader of the files of other programs, such as Pacemaker; nil to read none.
   var workloadFiles: @Sendable () -> WorkloadFileReader? = { nil }
 }
@@ -71,6 +76,12 @@ extension HostReader {
   /// Asking starts a program, so the result is also nil for a change to which it does not matter.
   package func runningDeviceTimeout(for subject: HazardSubject) -> UInt32? {
     subject.mayLowerDeviceTimeout ? deviceStatus()?.timeout : nil
+  }
+
+  /// Returns the state of Pacemaker; nil unless this machine uses it for the cluster in a file.
+  func pacemaker(usedWith file: Configuration) -> PacemakerFacts? {
+    guard let facts = workloadFiles().flatMap(PacemakerFacts.read) else { return nil }
+    return facts.isInUse(with: file) ? facts : nil
   }
 
   /// Returns the checksum of a configuration's key file; nil if it uses none or the file can't be
@@ -110,6 +121,10 @@ extension HostReader {
       isVolatile: { VolatilePathCheck().isVolatile($0) },
       resourceManager: { Workloads.manager(in: WorkloadFileReader()) },
       isAnyAnswering: { ReachabilityProbe.isAnyAnswering($0, within: .seconds(1)) },
+      acceptsConnection: { addresses, port in
+        ReachabilityProbe.answers(of: addresses.map { ($0, port) }, within: .seconds(4))
+          .contains(.accepted)
+      },
       workloadFiles: { WorkloadFileReader() })
   }
 

@@ -4,6 +4,7 @@ import CorosyncConf
 /// them.
 enum SeparationCheck: String, CaseIterable {
   case guestVolumes = "guest-volumes"
+  case volumesUnknown = "volumes-unknown"
   case sharedStorage = "shared-storage"
   case cephDaemon = "ceph-daemon"
   case stillCounted = "still-counted"
@@ -26,10 +27,27 @@ extension SeparationFacts {
     }
     if !others.isEmpty {
       objections += guestsOnSharedStorage.map { $0.objection(isWritable: isWritable) }
+      objections += objectionsToUnjudgedVolumes
       objections += sharedStorages.map { $0.objection(leaving: others, isWritable: isWritable) }
       objections += [cephObjection].compactMap(\.self)
     }
     return objections + objectionsOfHA(isWritable: isWritable)
+  }
+
+  /// The objections to the volumes of guests that may or may not be shared with the cluster.
+  private var objectionsToUnjudgedVolumes: [Objection] {
+    func objection(_ message: String, advice: String) -> Objection {
+      Objection(forcedBy: SeparationCheck.volumesUnknown, message, advice: advice)
+        .risking("if a volume is shared, both sides can write to it")
+    }
+    guard let guests else {
+      let message = "its corosync-edit is too old to check its guests' volumes"
+      return [objection(message, advice: "upgrade corosync-edit there")]
+    }
+    return guests.flatMap(\.warnings).map { warning in
+      objection(
+        warning, advice: "first migrate the guest, or remove that volume from its configuration")
+    }
   }
 
   private var cephObjection: Objection? {

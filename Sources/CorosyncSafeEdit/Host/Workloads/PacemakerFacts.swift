@@ -25,6 +25,12 @@ package struct PacemakerFacts: Codable, Sendable, Hashable {
   /// The fencing timeouts that are set, in seconds by their names; nil if no CIB was read.
   private(set) var timeouts: [String: Int64]?
 
+  /// The version of the CIB; nil if none was read.
+  private(set) var version: CIBVersion?
+
+  /// The values of the properties that enable fencing, by their names; nil if none is set.
+  private var fencingSwitches: [String: String]?
+
   /// True unless Pacemaker is known to be stopped on this machine.
   package static var mayBeRunning: Bool { isRunning(in: WorkloadFileReader()) != false }
 
@@ -125,7 +131,8 @@ extension PacemakerFacts {
     var addresses: [String] = []
     for element in PacemakerXMLElement.all(in: configuration) {
       switch element.name {
-      case "/nodes": isBeforeResources = false
+      case "cib": version = CIBVersion(element)
+      case "/nodes", "nodes/": isBeforeResources = false
       case "node" where isBeforeResources:
         if let id = element["id"].flatMap({ UInt32($0) }) { nodeNames[id] = element["uname"] }
       case "nvpair" where isBeforeResources && element["name"] == "cluster-name":
@@ -136,7 +143,9 @@ extension PacemakerFacts {
       case "primitive": isInAddressResource = element["type"]?.hasPrefix("IP") == true
       case "nvpair" where isInAddressResource && ["ip", "ipv6addr"].contains(element["name"]):
         addresses.append(element["value"] ?? "")
-      case "nvpair" where isBeforeResources: readTimeout(element)
+      case "nvpair" where isBeforeResources:
+        readTimeout(element)
+        readFencingSwitch(element)
       default: break
       }
     }
@@ -152,6 +161,28 @@ extension PacemakerFacts {
     let seconds = Int64(SBDSettings.seconds(in: value) ?? 1)
     // Any negative value makes Pacemaker derive the timeout from that of sbd.
     timeouts?[name] = value.hasPrefix("-") ? -1 : seconds
+  }
+
+  private mutating func readFencingSwitch(_ property: PacemakerXMLElement) {
+    guard let name = property["name"], PacemakerCommand.fencingProperties.contains(name),
+      let value = property["value"]
+    else { return }
+    // Of several property sets, Pacemaker takes the first.
+    fencingSwitches = (fencingSwitches ?? [:]).merging([name: value]) { first, _ in first }
+  }
+
+  /// The name of the cluster property that disables fencing; nil if fencing is enabled.
+  var propertyDisablingFencing: String? {
+    for name in PacemakerCommand.fencingProperties {
+      guard let value = fencingSwitches?[name] else { continue }
+      return ["false", "no", "n", "off", "0"].contains(value.lowercased()) ? name : nil
+    }
+    return nil
+  }
+
+  /// True if Pacemaker runs, or has the CIB of the cluster in a file.
+  func isInUse(with file: Configuration?) -> Bool {
+    isRunning || clusterName == file?.totem.clusterName?.value
   }
 
   /// The addresses that Pacemaker moves between the nodes.

@@ -1,10 +1,16 @@
 package import CorosyncConf
 import CorosyncRuntime
+import CorosyncStore
+import FoundationEssentials
 
 /// The corosync-qdevice services of all nodes, which are stopped when the device is removed.
 package struct DeviceServiceStopper {
   private let machines: [ReachedMachine]
   private let editor: SafeEditor
+  private let reach: NodeReach
+
+  /// The last content of the file that had the device; nil if none is known.
+  private let former: Configuration?
 
   /// The nodes that can't be reached, whose services keep running.
   package let unreachable: [UnreachableNode]
@@ -15,18 +21,52 @@ package struct DeviceServiceStopper {
   )
     throws(SafeEditError) -> DeviceServiceStopper
   {
+    let live = try editor.liveConfiguration()
     let found = try editor.machines(
-      of: editor.liveConfiguration().nodes(notIn: removed), from: editor.clusterState()?.localNode,
-      by: reach)
+      of: live.nodes(notIn: removed), from: editor.clusterState()?.localNode, by: reach)
     return DeviceServiceStopper(
-      machines: found.machines, editor: editor, unreachable: found.missing)
+      machines: found.machines, editor: editor, reach: reach,
+      former: editor.lastFileWithDevice(live),
+      unreachable: found.missing)
   }
 
-  /// Stops and disables the services, and removes their certificates.
-  package func stop() -> (stopped: [String], failures: [Objection]) {
+  /// Stops and disables the services, and removes their certificates, on the qnetd host too.
+  ///
+  /// `note` says why that host may still have the cluster's certificate, which is no failure.
+  package func stop() -> (stopped: [String], failures: [Objection], note: String?) {
+    let chains = certificateChains()
     let failures = machines.removeDevice()
     let failed = Set(failures.map(\.node))
-    return (machines.map(\.label).filter { !failed.contains($0) }, failures)
+    let stopped = machines.map(\.label).filter { !failed.contains($0) }
+    return (stopped, failures, removeFromHost(certificateIn: chains))
+  }
+
+  private func certificateChains() -> [CertificateChain] {
+    guard let cluster = former?.totem.clusterName?.value else { return [] }
+    return machines.answers(to: .machine(.device(.readCertificates(cluster: cluster))))
+      .compactMap { answer in
+        guard case .success(.output(let text)) = answer, !text.isEmpty else { return nil }
+        return CertificateChain(text)
+      }
+  }
+
+  /// Removes the host's file for the cluster's name, unless it is another cluster's; returns a note
+  /// if that fails.
+  private func removeFromHost(certificateIn chains: [CertificateChain]) -> String? {
+    guard !chains.isEmpty, let name = former?.quorum.device?.net.host?.value,
+      let cluster = former?.totem.clusterName?.value
+    else { return nil }
+    do {
+      let host = try reach.machine.deviceHost(name, by: reach)
+      let signed = try host.perform(.readSigned(cluster: cluster))
+      if chains.contains(where: { $0.has(signed) }) {
+        _ = try host.perform(.replaceSigned(cluster: cluster, certificate: Data()))
+      }
+      return nil
+    } catch {
+      return "the cluster's certificate stays on the qnetd host (\(error)), so a new setup there "
+        + "needs --force \(DevicePreflight.CheckID.nameTaken.rawValue)"
+    }
   }
 
   /// Unregisters the device where corosync-qdevice has died without doing so.
@@ -42,6 +82,17 @@ package struct DeviceServiceStopper {
 }
 
 extension SafeEditor {
+  /// Returns the live file if it has a device, or else the newest one in the journal that has.
+  fileprivate func lastFileWithDevice(_ live: Configuration) -> Configuration? {
+    if live.quorum.device != nil { return live }
+    // Without the journal, only the file on the qnetd host stays.
+    for entry in (try? store.entries()) ?? [] {
+      let former = (try? store.journal.oldBytes(of: entry.id)).map(configuration)
+      if former?.quorum.device != nil { return former }
+    }
+    return nil
+  }
+
   /// False if the running corosync shows that no member has a registered corosync-qdevice.
   package var mayHaveLeftoverDevice: Bool {
     do {

@@ -152,6 +152,7 @@ struct RestartPlanner {
     guard missing.isEmpty else { throw .objected(missing.map { Objection(unreachable: $0) }) }
     let findings = try preflight.run(on: .members(group))
     edit.checks.newLinks = findings.links
+    edit.checks.risks = findings.risks
     return findings.warnings
   }
 

@@ -87,9 +87,11 @@ final class JobContext {
     forced.contains(CheckName(check))
   }
 
-  /// Throws those of the objections that the user has not overridden.
+  /// Throws those of the objections that the user has not overridden, and that still apply.
   func refuse(_ objections: [Objection]) throws(StepFailure) {
-    let left = objections.filter { !forced.overrides($0) }
+    let hasBegun = run != nil || isResumed
+    let waived = hasBegun ? forced.union(CheckName.preventive) : forced
+    let left = objections.filter { !waived.overrides($0) }
     if !left.isEmpty { throw StepFailure(left) }
   }
 

@@ -231,10 +231,7 @@ extension MachineState {
   }
 
   /// True if Pacemaker runs, or is configured for the cluster of the machine's file.
-  var usesPacemaker: Bool {
-    guard let pacemaker else { return false }
-    return pacemaker.isRunning || pacemaker.clusterName == configuration?.totem.clusterName?.value
-  }
+  var usesPacemaker: Bool { pacemaker?.isInUse(with: configuration) == true }
 
   var shell: ShellCommandPrefix { ShellCommandPrefix(needsSudo: needsSudo, program: program) }
 }

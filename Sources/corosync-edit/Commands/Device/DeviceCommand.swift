@@ -56,7 +56,6 @@ struct DeviceAddCommand: ChangingCommand {
     settings.hostAddresses = HostNameLookup.addresses(of: host)
     var frontEnd = ChangeFrontEnd(target, change)
     frontEnd.action = "Add the device at \(redacted(host))"
-    frontEnd.work.requiresWorkingDevice = true
     try frontEnd.run(.operations([AddDevice(host: host, algorithm: algorithm, settings)]))
   }
 }
@@ -103,7 +102,6 @@ struct DeviceSetCommand: ChangingCommand {
     settings.hostAddresses = host.map { HostNameLookup.addresses(of: $0) } ?? []
     var frontEnd = ChangeFrontEnd(target, change)
     frontEnd.action = "Change the device"
-    frontEnd.work.requiresWorkingDevice = true
     try frontEnd.run(.operations([SetDevice(settings)]))
   }
 }

@@ -11,7 +11,7 @@ struct DeviceRemoveCommand: ChangingCommand {
       removes its certificates. Without this option you have to do that yourself. The cluster \
       continues with the votes of its nodes. The change is refused if these are too few for \
       quorum. With two nodes, two_node is enabled so that either can stay quorate alone, except on \
-      Proxmox VE.
+      Proxmox VE, or if Pacemaker has fencing disabled.
 
         corosync-edit qdevice remove --with-service
       """)

@@ -17,12 +17,13 @@ struct DeviceServiceStop {
 
   /// Throws an exit code if a service was not stopped.
   func run() throws {
-    let (stopped, failures) = services.stop()
+    let (stopped, failures, note) = services.stop()
     if !stopped.isEmpty {
       console.note(
         "corosync-qdevice stopped, and its certificates removed: "
           + list(stopped.map { escaped($0) }))
     }
+    if let note { console.note("note: \(note)") }
     try unregister(after: failures)
   }
 

@@ -99,12 +99,18 @@ extension SeparationFactsTests {
     #expect(ids == (volumes.isEmpty ? [] : ["guest-volumes"]))
   }
 
-  @Test func anISOImageAndAnUnknownStorageAreOnlyNoted() throws {
+  @Test func anISOImageIsOnlyNotedAndAnUnknownStorageRefuses() throws {
     let found = try facts(with: [
       Self.machine: "ide2: s:iso/a.iso,media=cdrom\nunused0: gone:a",
       "/etc/pve/nodes/uno/lxc/101.conf": "rootfs: s:a", Self.storageFile: "nfs: s\n\tnodes uno",
     ])
-    #expect(found.objections(leaving: ["uno"], isWritable: true) == [])
+    let objections = found.objections(leaving: ["uno"], isWritable: true)
+    #expect(objections.map(\.id) == ["volumes-unknown"] && objections[0].message.contains("gone:a"))
+    #expect(found.objections(leaving: [], isWritable: true) == [])
+    var unlisted = found
+    unlisted.guests = nil
+    #expect(
+      unlisted.objections(leaving: ["uno"], isWritable: true).map(\.id) == ["volumes-unknown"])
     let notes = found.guests?.flatMap { $0.notes + $0.warnings } ?? []
     #expect(notes.count == 2 && notes[0].contains("s:iso/a.iso") && notes[1].contains("gone:a"))
   }

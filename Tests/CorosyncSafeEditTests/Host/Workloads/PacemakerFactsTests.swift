@@ -25,6 +25,31 @@ struct PacemakerFactsTests {
     #expect(Self.pacemaker.nodeNames == [1: "uno", 2: "dos", 4: "old one"])
   }
 
+  @Test(
+    arguments: [
+      ([:], nil), (["stonith-enabled": "true"], nil),
+      (["stonith-enabled": "false"], "stonith-enabled"),
+      (["stonith-enabled": "Off"], "stonith-enabled"),
+      (["fencing-enabled": "0"], "fencing-enabled"),
+      (["stonith-enabled": "false", "fencing-enabled": "true"], nil),
+    ] as [([String: String], String?)])
+  func fencingIsDisabledByThePreferredProperty(properties: [String: String], name: String?) {
+    let lines = properties.map { #"<nvpair id="a" name="\#($0)" value="\#($1)"/>"# }
+    let ofResource = ["<nodes/>", #"<nvpair id="b" name="fencing-enabled" value="no"/>"#]
+    let text = (lines + ofResource).joined(separator: "\n")
+    let facts = PacemakerFacts(isRunning: true, configuration: Array(text.utf8))
+    #expect(facts.propertyDisablingFencing == name)
+  }
+
+  @Test func theAdminEpochOfACIBCountsBeforeItsEpoch() throws {
+    let versions = try [
+      #"epoch="9""#, #"admin_epoch="0" epoch="10""#, #"admin_epoch="1" epoch="2""#,
+    ]
+    .map { PacemakerFacts(isRunning: false, configuration: Array("<cib \($0)>".utf8)) }
+    .map { try #require($0.version) }
+    #expect(versions[0] < versions[1] && versions[1] < versions[2])
+  }
+
   private func advice(after operation: any EditOperation) throws -> [String] {
     var machine = HostFacts.Machine(node: NodeID(rawValue: 1), addresses: [])
     machine.namesInPacemaker = Self.pacemaker.runningNames
