@@ -139,7 +139,8 @@ import Testing
   @Test(arguments: [7, 8]) func takesTheLastChangeBackByHand(version: Int) throws {
     #expect(try bench.run("set", "totem.token", "5000", "-y").status == 0)
     let path = try candidate("config_version: 7", "config_version: \(version)")
-    let result = try bench.run("apply", path, "-y")
+    #expect(try bench.run("apply", path, "-y").status == 1)
+    let result = try bench.run("apply", path, "-y", "--force", "base")
     #expect(result.status == 0, "\(result)")
     #expect(try bench.text() == CommandBench.content("config_version: 7", "config_version: 9"))
   }

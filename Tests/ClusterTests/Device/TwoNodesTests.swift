@@ -201,7 +201,8 @@ extension DeviceTests {
 
     @Test func aHostThatIsANodeIsRefusedByItsNameToo() throws {
       for host in ["10.10.0.2", "dos", "dos-1"] {
-        let result = try lab.edit(["qdevice", "add", host, "--algorithm", "ffsplit", "--yes"])
+        let adding = ["qdevice", "add", host, "--algorithm", "ffsplit", "--yes"]
+        let result = try lab.edit(adding + ["--force", "device-host-unreachable"])
         // The last name has an address on network 1, which is not in the file.
         let isKnown = host != "dos-1"
         #expect(result.errors.contains("is node 'dos' of this cluster") == isKnown, "\(result)")

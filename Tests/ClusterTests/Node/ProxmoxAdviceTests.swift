@@ -31,7 +31,8 @@ struct ProxmoxAdviceTests {
     }
     let files = "qemu-server/100.conf lxc/101.conf host.fw"
     try lab.require("cd /etc/pve/nodes/tres && mkdir -p qemu-server lxc && touch \(files)")
-    let said = try lab.require("corosync-edit node rename tres drei --yes")
+    let said = try lab.require(
+      "corosync-edit node rename tres drei --yes --force node-loses-guests")
     let tasks = said.split(separator: "\n").drop { !$0.hasPrefix("left to do on drei") }.dropFirst()
     try #require(tasks.first?.contains("shut down all of its guests") == true, "\(said)")
     try #require(

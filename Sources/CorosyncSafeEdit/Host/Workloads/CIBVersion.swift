@@ -1,4 +1,6 @@
-/// The version of a CIB on disk. When nodes meet, the CIB with the highest one replaces all others.
+/// The version of a CIB on disk.
+///
+/// When nodes meet, the CIB with the highest one replaces all others.
 struct CIBVersion: Codable, Hashable, Comparable, Sendable, CustomStringConvertible {
   let adminEpoch: UInt64
   let epoch: UInt64

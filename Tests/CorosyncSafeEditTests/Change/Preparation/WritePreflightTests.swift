@@ -33,6 +33,7 @@ struct WritePreflightTests {
 
   @Test func `a series stops if pmxcfs drops out between two steps, and can go on later`() throws {
     var bench = try bench(losingPmxcfsAt: 8)
+    bench.options.forced = ["rollback-needs-quorum"]
     let outcome = try bench.editor().apply(TwinBench.move, allowing: .steps)
     #expect(outcome.reasons == [Objection.pmxcfsNotJoined.description])
     #expect(outcome.series?.position == 1)

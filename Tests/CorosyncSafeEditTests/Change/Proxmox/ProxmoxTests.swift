@@ -491,7 +491,8 @@ import Testing
   }
 
   @Test func theBackupHasWhatRanBeforeTheFirstStep() throws {
-    let bench = try TwinBench(onPmxcfs: true)
+    var bench = try TwinBench(onPmxcfs: true)
+    bench.options.forced = ["rollback-needs-quorum"]
     guard
       case .completed? = try bench.editor().apply(TwinBench.move, allowing: .steps).series?.ending
     else {
@@ -499,6 +500,15 @@ import Testing
       return
     }
     #expect(try backup(bench) == TwinBench.old)
+  }
+
+  @Test func withoutSSHAMoveIsRefused() throws {
+    let bench = try TwinBench(onPmxcfs: true)
+    let error = #expect(throws: SafeEditError.self) {
+      try bench.editor().apply(TwinBench.move, allowing: .steps)
+    }
+    #expect(error?.reasons.map(\.id) == ["rollback-needs-quorum"])
+    #expect(try bench.text() == TwinBench.old)
   }
 
   @Test func theBackupHasNothingThatNeverRan() throws {
@@ -514,7 +524,8 @@ import Testing
   // MARK: Steps of another node
 
   @Test func theStepsOfAnotherNodeAreLeftToIt() throws {
-    let bench = try TwinBench(onPmxcfs: true)
+    var bench = try TwinBench(onPmxcfs: true)
+    bench.options.forced = ["rollback-needs-quorum"]
     bench.witness.whenAtStep { $0.number <= 1 }
     _ = try bench.editor(on: "dos").apply(TwinBench.move, allowing: .steps).series
     bench.witness.whenAtStep { _ in true }

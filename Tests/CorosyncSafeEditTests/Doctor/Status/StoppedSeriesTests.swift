@@ -13,7 +13,8 @@ struct StoppedSeriesTests {
 
   @Test(arguments: [false, true])
   func `a stopped move is a problem until it is finished`(onPmxcfs: Bool) throws {
-    let bench = try TwinBench(onPmxcfs: onPmxcfs)
+    var bench = try TwinBench(onPmxcfs: onPmxcfs)
+    bench.options.forced = ["rollback-needs-quorum"]
     bench.witness.whenAtStep { $0.number <= 2 }
     _ = try bench.editor().apply(TwinBench.move, allowing: .steps)
     let stopped = try problems(bench)
@@ -41,7 +42,8 @@ struct StoppedSeriesTests {
   func `the move of a node that can't be asked counts as running only for a while`(
     age: Int64, isProblem: Bool
   ) throws {
-    let bench = try TwinBench(onPmxcfs: true)
+    var bench = try TwinBench(onPmxcfs: true)
+    bench.options.forced = ["rollback-needs-quorum"]
     bench.witness.whenAtStep { $0.number <= 2 }
     _ = try bench.editor(on: "dos").apply(TwinBench.move, allowing: .steps)
     let editor = try bench.editor()
