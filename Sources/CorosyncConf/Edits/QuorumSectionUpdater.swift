@@ -15,7 +15,9 @@ struct QuorumSectionUpdater {
     let deviceFollowsNodes = !edits.isEmpty
     let deviceVoteChange = deviceFollowsNodes ? voteChange : 0
     edits += try expectedVotesEdits(adding: voteChange + deviceVoteChange)
-    if let twoNode = configuration.quorum.twoNode, twoNode.value, newNodeCount != 2 {
+    // On Proxmox VE, a removal must not bring a forgotten `two_node` into effect.
+    let keepsTwoNode = newNodeCount == 2 && !(configuration.nodes.count > 2 && isOfProxmox)
+    if let twoNode = configuration.quorum.twoNode, twoNode.value, !keepsTwoNode {
       edits += try document.replacingValue(at: twoNode.range, with: "0")
     }
     return edits

@@ -3,6 +3,7 @@ extension Hazard.ID {
   ///
   /// They prevent a mistake, or harm at a later failure; the reload itself is harmless.
   package static let preventive = Set(AddedMistakeHazard.ids).union([
-    .consensusTooShort, .keyNotRead, .noNodeCanFail, .nodeLosesGuests, .tieBreakerPending,
+    .consensusTooShort, .keyExposedOnProxmox, .keyNotRead, .noNodeCanFail, .nodeLosesGuests,
+    .tieBreakerPending,
   ])
 }

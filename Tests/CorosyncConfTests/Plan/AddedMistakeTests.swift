@@ -104,6 +104,13 @@ struct AddedMistakeTests {
     #expect(found.map(\.id) == ["two-node-on-proxmox"])
   }
 
+  @Test func `a removal on Proxmox VE switches a forgotten two_node off`() throws {
+    var document = configuration(ExampleBuilder.quorum("two_node: 1")).document
+    document.profile = .proxmox
+    try document.change(RemoveNode(NodeID(rawValue: 3)))
+    #expect(Configuration(document).quorum.twoNode?.value == false)
+  }
+
   @Test(arguments: [
     (ExampleBuilder.totem("netmtu: 100"), "value-breaks-cluster"),
     (ExampleBuilder.totem("token: 300", "token_coefficient: 0"), "value-breaks-cluster"),

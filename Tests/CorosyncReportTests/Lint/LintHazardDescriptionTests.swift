@@ -27,6 +27,7 @@ struct LintHazardDescriptionTests {
 
   private static let inSteps = "corosync-edit apply corosync.conf --in-steps"
   private static let withRestart = "corosync-edit apply corosync.conf --restart"
+  private static let inlineKey = String(repeating: "k", count: 128)
   private static let hashOnly = goodFile.replacing("aes256", with: "none")
   private static let stopped = "stop corosync on all nodes, then on each: corosync-edit apply"
   private static let moved = goodFile.replacing("10.0.0.", with: "10.9.0.")
@@ -139,13 +140,18 @@ struct LintHazardDescriptionTests {
     Change(
       "node-loses-guests", to: goodFile.replacing("tres", with: "tres.example.org"), at: "tres",
       "use \"tres\""),
+    Change(
+      "key-exposed-on-proxmox", to: ExampleBuilder.totem("key: \(inlineKey)"), at: "key:",
+      "key renew"),
     Change("change-not-judged", from: LintBench.faulty, to: goodFile, at: "totem", "--dry-run"),
   ]
 
   private func findings(from old: String, to new: String) -> [LintFinding] {
     var options = LintOptions()
     options.release = .debian12
-    if new.contains("tres.example.org") { options.rules.profile = .proxmox }
+    if new.contains("tres.example.org") || new.contains(Self.inlineKey) {
+      options.rules.profile = .proxmox
+    }
     options.selected = Set(LintHazardDescription.all.map(\.id) + [LintRules.unusedSuppression])
     let source = LintSource(name: "corosync.conf", bytes: Array(new.utf8), base: Array(old.utf8))
     return Linter(options).lint(source).findings

@@ -114,6 +114,8 @@ package struct LintHazardDescription: Sendable {
     LintHazardDescription(id: .nodeNameRepeated, section: "nodelist", fix: namedSetting),
     LintHazardDescription(id: .nodeLosesGuests, section: "nodelist", fix: namedSetting),
     LintHazardDescription(
+      id: .keyExposedOnProxmox, section: "totem", fix: "Keep the key in a key file."),
+    LintHazardDescription(
       id: "change-not-judged", section: "totem", severity: .warning,
       ownText:
         "A change to a file whose nodes can't be determined, so that it can't be checked for "
