@@ -219,7 +219,7 @@ extension Secrets {
 
   private static func wordsOfSecrets(in bytes: [UInt8]) -> Set<ArraySlice<UInt8>> {
     let readable = SecretInFile.all(in: bytes).filter { secret in
-      !bytes[secret.range].starts(with: replacement.utf8)
+      bytes[secret.range].firstRange(of: replacement.utf8) == nil
     }
     return Set(readable.flatMap(\.parts).flatMap { part in part.split { $0 <= .space } })
   }
