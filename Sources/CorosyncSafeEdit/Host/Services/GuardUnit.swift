@@ -27,8 +27,7 @@ struct GuardUnit: Sendable {
     guard hasSystemd else { return "systemd is not running" }
     guard isNeeded(for: state) else { return nil }
     guard access(folder.string, W_OK) == 0 else { return "/etc/systemd/system is not writable" }
-    let isProgramLost = VolatilePathCheck().isVolatile(program.string)
-    return isProgramLost ? "\(program) is in a temporary directory" : nil
+    return isProgramVolatile ? "\(program) is in a temporary directory" : nil
   }
 
   /// Writes and enables the unit, if the machine needs it, and waits until that is on disk.
@@ -57,6 +56,8 @@ struct GuardUnit: Sendable {
     try? files.removeDirectory(wants)
   }
 
+  private var isProgramVolatile: Bool { VolatilePathCheck().isVolatile(program.string) }
+
   private var hasSystemd: Bool { !files.isMissing(root.appending("run/systemd/system")) }
 
   /// False if the unit of the packages does the job, or if the administrator wants no guard at boot.
@@ -80,7 +81,9 @@ struct GuardUnit: Sendable {
   /// condition keeps a unit that systemd has loaded from starting again after its removal.
   private func text(for state: FilePath) -> String {
     let script = #"p=$0; [ -x "$p" ] || p=corosync-edit; exec "$p" "$@""#
-    let words = [script, program.string].map(Self.quoted).joined(separator: " ")
+    // After a reboot, any user could put a program at a path below /tmp.
+    let path = isProgramVolatile ? "corosync-edit" : program.string
+    let words = [script, path].map(Self.quoted).joined(separator: " ")
     return """
       # corosync-edit removes this unit when no change is open any more.
       [Unit]

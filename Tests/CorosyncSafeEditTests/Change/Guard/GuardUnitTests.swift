@@ -81,6 +81,10 @@ struct GuardUnitTests {
     var unit = unit
     unit.program = FilePath(try root.write("corosync-edit", ""))
     #expect(unit.obstacle(for: state)?.hasSuffix("is in a temporary directory") == true)
+    // root must not run what somebody puts there after a reboot.
+    try unit.install(for: state)
+    let text = try CommandFile.text(root["etc/systemd/system/\(GuardUnit.name)"])
+    #expect(!text.contains(unit.program.string), "\(text)")
   }
 
   @Test func `the unit stays while a change is open, or may be about to begin`() throws {
