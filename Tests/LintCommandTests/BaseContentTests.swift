@@ -32,6 +32,22 @@ struct BaseContentTests {
   }
 
   @Test(.enabled(if: Repository.hasGit, "git is not installed"))
+  func `a filter applies in a directory whose name is not UTF-8`() throws {
+    let bench = try repository(file: "corosync.conf", clean: "gzip -n", smudge: "gunzip")
+    func shell(_ script: String) -> Bool {
+      Repository.succeeds(
+        "sh", "-ec", "cd \(bench.folder.path); d=$(printf 'z\\374rich'); \(script)")
+    }
+    #expect(shell("mkdir $d; mv corosync.conf $d; echo \"$d/** filter=x\" >.gitattributes"))
+    try bench.git("add", "-A")
+    try bench.git("commit", "-q", "-m", "x")
+    try bench.write("new", Self.moved)
+    #expect(shell("mv new $d/corosync.conf"))
+    let result = try bench.lint("--base", "HEAD", ".")
+    #expect(result.status == 1 && result.output.contains("[link-address-changed]"), "\(result)")
+  }
+
+  @Test(.enabled(if: Repository.hasGit, "git is not installed"))
   func `a base that stays encrypted is an error`() throws {
     let bench = try repository(file: "corosync.conf", clean: "gzip -n", smudge: "cat")
     try bench.write("corosync.conf", Self.moved)

@@ -72,7 +72,23 @@ struct GitRepository: Sendable, Hashable {
   /// Returns the content of a file as a checkout would write it.
   func content(of blob: GitBlob) throws(InputError) -> [UInt8] {
     guard let path = blob.path else { return try read("cat-file", "blob", blob.id) }
+    // With the escapes of such a name, git would apply no filter.
+    guard FilePath(name: path).bytes.elementsEqual(path.utf8) else {
+      return try convertedContent(of: blob.id, at: FilePath(name: path))
+    }
     return try read("cat-file", "--filters", "--path=\(path)", blob.id)
+  }
+
+  /// Converts a file whose path can't be an argument, because it is not UTF-8.
+  private func convertedContent(of id: String, at path: FilePath) throws(InputError) -> [UInt8] {
+    let request = Array("\(id) ".utf8) + path.bytes + [.lineFeed]
+    let answer = try Self.run(
+      ["cat-file", "--batch", "--filters"], in: top, input: .bytes(request))
+    // The answer is a line with the size before the conversion, the content and a line feed.
+    guard answer.isSuccess, let end = answer.output.firstIndex(of: .lineFeed) else {
+      throw InputError("git can't read its files\(answer.gitReason)")
+    }
+    return Array(answer.output[(end + 1)...].dropLast())
   }
 
   /// Returns the paths of the files that a checkout decrypts or converts, apart from line ends.
