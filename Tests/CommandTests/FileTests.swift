@@ -35,7 +35,7 @@ import Testing
   @Test func warningsNameTheLinesOfTheFileAsItIsWritten() throws {
     let bench = try CommandBench(CommandBench.content("    config_version: 7\n", ""))
     let path = "nodelist.node[name=dos].ring0_addr"
-    let result = try bench.run("set", path, "10.0.0.02", "-y")
+    let result = try bench.run("set", path, "10.0.0.02", "--force", "address-notation", "-y")
     #expect(result.status == 0, "\(result)")
     let lines = try bench.text().split(separator: "\n", omittingEmptySubsequences: false)
     let line = try #require(lines.firstIndex { $0.contains("10.0.0.02") }) + 1

@@ -96,6 +96,12 @@ import Testing
     try expectRefusal(CommandProcess.run(bench.words(add)), as: "device-host-in-cluster")
   }
 
+  @Test func `a host name that resolves to a node is refused without a cluster too`() throws {
+    let bench = try CommandBench(Self.pair.replacing("10.0.0.2", with: "127.0.0.1"))
+    let result = try bench.run("qdevice", "add", "localhost", "--algorithm", "ffsplit", "--yes")
+    try expectRefusal(result, as: "device-host-in-cluster")
+  }
+
   @Test func `explain says which warnings refuse a change`() throws {
     let bench = try CommandBench()
     #expect(try bench.runBare("explain", "token-low").output.contains("--force"))

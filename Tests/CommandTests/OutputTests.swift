@@ -57,7 +57,7 @@ import Testing
 
   /// Warnings are printed even if the result goes to another file.
   @Test(arguments: [
-    ["set", "totem.vendor_x", "5000"], ["set", "totem.vendor_x=5000", "totem.token=4000"],
+    ["set", "totem.consensus", "3000"], ["set", "totem.consensus=3000", "totem.token=4000"],
     ["edit"], ["apply"],
     ["quorum", "set", "last_man_standing=1"], ["convert"],
   ]) func warnsOfWhatIsInAnotherFile(_ command: [String]) throws {
@@ -66,13 +66,13 @@ import Testing
         ? CommandBench.content("transport: knet", "transport: udpu\n    consensus: 3000")
         : CommandBench.content)
     let candidate = try bench.folder.write(
-      "candidate", CommandBench.content("token: 3000", "vendor_x: 3000"))
+      "candidate", CommandBench.content("token: 3000", "consensus: 3000"))
     let words = command == ["apply"] ? command + [candidate] : command
     for (name, isQuiet) in [(bench.folder["new.conf"], false), ("-", false), ("-", true)] {
       let result = try CommandProcess.run(
         try bench.words(words + ["--output", name] + (isQuiet ? ["--quiet"] : [])),
         environment: bench.environment.merging(
-          ["EDITOR": "sed -i s/token/vendor_x/"]) { $1 })
+          ["EDITOR": "sed -i s/token/consensus/"]) { $1 })
       #expect(result.status == 0, "\(result)")
       #expect(result.errors.contains("warning: ") == !isQuiet, "\(result)")
       #expect(name == "-" || result.errors.contains("\(name):"), "the file's own line: \(result)")

@@ -27,7 +27,7 @@ struct StrayFileArgumentCheckTests {
     ["two", "words"], ["/bin/ping", "10.0.0.9"], ["/usr/bin/test -e /etc/hosts"], ["/etc/hosts"],
   ])
   func otherValuesAreWritten(words: [String]) throws {
-    let bench = try CommandBench()
+    let bench = try CommandBench(CommandBench.content + "notes {\n}\n")
     let result = try CommandProcess.run(try bench.words(["set", "--yes", "notes.text"] + words))
     #expect(result.status == 0, "\(result)")
     #expect(try bench.text().contains("text: \(words.joined(separator: " "))\n"))

@@ -6,4 +6,8 @@ extension Hazard.ID {
     .consensusTooShort, .keyExposedOnProxmox, .keyNotRead, .noNodeCanFail, .nodeLosesGuests,
     .tieBreakerPending,
   ])
+
+  /// The preventive hazards that still hold up a `sync` or a renumbering, whose file may have been
+  /// edited by hand just now.
+  package static let ofMistypedNames: Set<Hazard.ID> = [.keyNotRead, .nodeLosesGuests]
 }

@@ -12,7 +12,7 @@ public struct HazardSubject: Sendable {
   public let host: HostFacts?
 
   /// Facts and choices beyond the file, for the rules that check the new file.
-  public let options: RuleOptions
+  public package(set) var options: RuleOptions
 
   /// True if the change reaches the nodes only through the shared file of Proxmox VE.
   package var changesOnlySharedFile = false

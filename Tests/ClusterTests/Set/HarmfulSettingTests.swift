@@ -46,6 +46,29 @@ extension PlainClusterTests {
       for (settings, id) in cases { try check(settings, as: id, in: lab, of: ClusterTests.nodes) }
     }
 
+    @Test func syncIsNotHeldUp() throws {
+      let lab = try LabCluster.withSSH()
+      defer { lab.takeDown() }
+      let edited = try lab.commonFile()
+        .replacing(/config_version: \d+/, with: "config_version: 9\nblock_unlisted_ips: off")
+      try CommandFile.write(Array(edited.utf8), to: lab.configuration(of: "uno"))
+      let result = try lab.edit("sync", "--from", "uno", "--yes")
+      #expect(result.status == 0, "\(result)")
+      #expect(try lab.commonFile().contains("block_unlisted_ips: off"))
+    }
+
+    @Test func aWrongHostIsRefusedWhileTheDeviceHasNoVote() throws {
+      let device = "device {\nmodel: net\nvotes: 1\nnet {\nhost: 10.10.0.100\n}\n}"
+      let provider = "provider: corosync_votequorum"
+      let file = try LabCluster.configuration(["--nodes", "2"])
+        .replacing(provider, with: "\(provider)\n\(device)").replacing(/two_node: 1/, with: "")
+      let lab = try LabCluster.withSSH(["--nodes", "2"], file: file)
+      defer { lab.takeDown() }
+      let change = ["qdevice", "set", "--host", "10.10.0.99"]
+      try expectRefusal(of: change, as: "device-host-unreachable", in: lab)
+      #expect(try lab.edit("set", "totem.token", "5000", "--yes").status == 0)
+    }
+
     @Test(.needsPmxcfs) func twoNodeIsRefusedOnProxmox() throws {
       let lab = try LabCluster.withSSH(["--like-hosts", "--nodes", "2"])
       defer { lab.takeDown() }

@@ -90,6 +90,12 @@ struct AddedMistakeTests {
     #expect(found.count == 1 && found[0].message.contains("secauth"), "\(found)")
   }
 
+  @Test func `the repair of one key excuses no mistake in another`() {
+    let old = ExampleBuilder.totem("block_unlisted_ips: off")
+    let new = ExampleBuilder.totem("block_unlisted_ips: yes", "secauth: yes")
+    #expect(hazards(from: old, to: new).map(\.id) == ["value-ignored"])
+  }
+
   @Test func `a removal is refused only for the lines that come with it`() {
     let old = ExampleBuilder.totem("token: 500")
     func pair(_ quorum: String...) -> String {

@@ -58,7 +58,8 @@ struct NextFailureHazardTests {
   @Test func `the same winner needs no restart`() {
     let changes = [
       (tieBreaker(), tieBreaker(4, "lowest")), (tieBreaker(4, "4 1"), tieBreaker(3, "1")),
-      (tieBreaker(), tieBreaker(5)), (quorumFile(4), quorumFile(4, ["wait_for_all: 1"])),
+      (tieBreaker(), tieBreaker(5)), (tieBreaker(3), quorumFile(3)),
+      (quorumFile(4), quorumFile(4, ["wait_for_all: 1"])),
     ]
     for (old, new) in changes {
       #expect(hazards("tie-breaker-pending", from: old, to: new).isEmpty)

@@ -121,6 +121,8 @@ extension FailureSimulation {
     let user = WaitingUser(person: Person(world: world), run: self)
     let program = SimulatedProgram(world: world, number: number, node: 0)
     var options = EditOptions(reachingFrom: program)
+    // Such changes are refused by default, but their rollback has to be safe too.
+    options.forced = ["no-node-can-fail", "two-node-on-proxmox"]
     options.confirmWithin = scenario.needsConfirmation ? FailureScenario.deadline : nil
     let report: SeriesCommands.Report
     do {

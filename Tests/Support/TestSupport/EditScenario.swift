@@ -174,7 +174,8 @@ extension EditScenario {
       case .link: addingLink(to: text, on: 1...EditScenario.nodeCount)
       case .port: inTotem(text, "interface {", "  linknumber: 0", "  mcastport: 5500", "}")
       case .timer: inTotem(text, "token: 5000")
-      case .votes: text.replacing("nodeid: 2\n", with: "nodeid: 2\n    quorum_votes: 2\n")
+      // With a second vote for only one node, the cluster would not survive the failure of that one.
+      case .votes: text.replacing(/nodeid: [12]\n/) { "\($0.0)    quorum_votes: 2\n" }
       case .encryption: text.replacing("aes256", with: "aes128")
       case .nodeIDs: text.replacing(/nodeid: ([23])/) { $0.1 == "2" ? "nodeid: 3" : "nodeid: 2" }
       }
@@ -200,7 +201,7 @@ extension EditScenario {
       case .link: ["link", "add", "1", "--network", "\(prefix).2.0/24"]
       case .port: ["link", "set", "0", "--port", "5500"]
       case .timer: ["set", "totem.token", "5000"]
-      case .votes: ["set", "nodelist.node[nodeid=2].quorum_votes", "2"]
+      case .votes: ["set"] + [1, 2].map { "nodelist.node[nodeid=\($0)].quorum_votes=2" }
       case .encryption: ["set", "totem.crypto_cipher", "aes128"]
       case .nodeIDs: nil
       }

@@ -1,7 +1,7 @@
 /// A warning that the change adds, and that its rule lists in ``Rule/refusingIDs``.
 ///
-/// The hazard has the name of the warning. Findings are counted by name, not compared by message,
-/// so a mistake that the old file has too refuses nothing, even if its numbers change.
+/// The hazard has the name of the warning. Findings are counted by rule and key, not compared by
+/// message, so a mistake that the old file has too refuses nothing, even if its numbers change.
 enum AddedMistakeHazard: HazardRule {
   static let ids = RuleSet.standard.rules.flatMap { $0.refusingIDs }
 
@@ -14,12 +14,26 @@ enum AddedMistakeHazard: HazardRule {
     guard rules.check(new).contains(where: { $0.rule.isAddedMistake }) else { return [] }
     let found = mistakes(in: new)
     let known = mistakes(in: RuleSubject(subject.old, options: subject.options))
-    let counts = Dictionary(grouping: found, by: \.rule).mapValues(\.count)
-    let knownCounts = Dictionary(grouping: known, by: \.rule).mapValues(\.count)
-    let added = found.separated(known: known).new.filter { finding in
-      counts[finding.rule, default: 0] > knownCounts[finding.rule, default: 0]
-    }
+    let knownByKind = Dictionary(grouping: known) { Kind(of: $0, in: subject.old.document) }
+    let foundByKind = Dictionary(grouping: found) { Kind(of: $0, in: subject.new.document) }
+    let added = foundByKind.flatMap { kind, findings -> [Diagnostic] in
+      let known = knownByKind[kind] ?? []
+      return findings.count > known.count ? findings.separated(known: known).new : []
+    }.sortedByPosition()
     return withoutEffectsOfRemoval(added, subject).map(hazard(about:))
+  }
+
+  /// A rule, and the name of the key or section that its finding is about.
+  private struct Kind: Hashable {
+    let rule: RuleID
+    let name: ArraySlice<UInt8>?
+
+    init(of finding: Diagnostic, in document: Document) {
+      rule = finding.rule
+      name = document.lineIndex(at: finding.range.lowerBound).map {
+        document[document.lines[$0].name]
+      }
+    }
   }
 
   /// Returns the refusing warnings as `lint` reports them, without those that follow from others.

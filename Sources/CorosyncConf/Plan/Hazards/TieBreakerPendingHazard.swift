@@ -13,8 +13,9 @@ enum TieBreakerPendingHazard: HazardRule {
     else { return [] }
     // Another rule reports the removal of the last node that could win.
     if old.tieBreaker.among(new.ids) == .nodes([]), !subject.removedNodes.isEmpty { return [] }
-    // The change takes back one for which no daemon has been restarted.
-    if new.tieBreaker == .off, subject.cluster?.quorum?.hasTieBreaker == false { return [] }
+    // The daemons may ignore the old key, or may not have been restarted for it.
+    let isInUse = subject.cluster?.quorum?.hasTieBreaker ?? (old.effectiveTieBreaker != .off)
+    if new.tieBreaker == .off, !isInUse { return [] }
     let quorum = subject.new.quorum
     return [
       hazard(

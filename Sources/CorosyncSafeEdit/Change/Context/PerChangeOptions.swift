@@ -54,8 +54,7 @@ extension PerChangeOptions {
       confirmWithin: options.confirmWithin)
     acceptsDifferentFiles = options.unifiesFiles
     // A node may have a file that its daemon has not loaded yet. Such a file is replaced too.
-    // The content that unites the nodes is not new to the cluster.
-    if acceptsDifferentFiles { waived = CheckName.preventive.union([.version]) }
+    if acceptsDifferentFiles { waived = CheckName.waivedForSync.union([.version]) }
   }
 
   /// Creates the options that another node has sent as ``namesForNodes``.

@@ -147,6 +147,7 @@ extension SituationReader {
     let planning = context.planning(from: transition.base)
     var perChange = PerChangeOptions(planning.options, role: role)
     perChange.waived.formUnion(transition.request.waivedChecks)
+    if options.unifiesFiles { perChange.waived.formUnion(CheckName.waivedForSync) }
     perChange.usedVersion = transition.usedVersion
     // A change that only supplies missing settings keeps the `config_version`, so an offline node
     // can still rejoin with its file.

@@ -164,9 +164,20 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     -> [Hazard]
   {
     // Without a daemon there is no reload.
-    if cluster == nil { return hazardRules.ofStart.hazards(of: subject) }
+    if cluster == nil { return hazardRules.ofStart.hazards(of: resolvingDeviceHost(in: subject)) }
     // A node that reboots reads the file that is on its disk, whether the others have loaded it or not.
     return isWritten ? plan.hazards : plan.hazards.filter { $0.remedy != .restart }
+  }
+
+  /// Lets the rules look names up without a daemon, if the change names another qnetd host.
+  private func resolvingDeviceHost(in subject: HazardSubject) -> HazardSubject {
+    let host = subject.new.quorum.device?.net.host?.value
+    guard asksMachine, host != nil, host != subject.old.quorum.device?.net.host?.value else {
+      return subject
+    }
+    var subject = subject
+    subject.options.resolver = localNode.setup.machine?.resolver
+    return subject
   }
 
   private func isRefused(_ finding: Diagnostic) -> Bool {

@@ -99,8 +99,7 @@ extension DeviceReview {
   ///
   /// Tools write the file before they set the device up, which is fine if the cluster can do without it.
   private var costOfMissingVote: String? {
-    if change.old.quorum.device != nil {
-      guard change.state?.hasDeviceVote == true else { return nil }
+    if change.old.quorum.device != nil, change.state?.hasDeviceVote == true {
       return "the device can lose its vote, at the latest when corosync-qdevice restarts"
     }
     let needsVote =

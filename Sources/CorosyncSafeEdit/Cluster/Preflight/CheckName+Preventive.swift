@@ -10,6 +10,9 @@ extension CheckName {
     .union(ofDeviceSetup.map { CheckName($0) })
     .union([CheckName(SeparationCheck.volumesUnknown)])
 
+  /// The checks that don't apply to a change that gives all nodes the file of one.
+  static let waivedForSync = preventive.subtracting(Hazard.ID.ofMistypedNames.map { CheckName($0) })
+
   private static let ofDeviceSetup: [DevicePreflight.CheckID] = [
     .certificates, .hostUnreachable, .nameTaken, .package, .program, .runningOption,
   ]

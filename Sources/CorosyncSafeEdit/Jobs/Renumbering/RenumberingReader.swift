@@ -178,9 +178,8 @@ struct RenumberingReader: UsesEditContext {
     throws(SafeEditError) -> PreparedEdit
   {
     var options = options
-    // The machines were seen to have their addresses. Of the preventive checks, only those of
-    // mistyped names may hold up the rescue.
-    let waived = Hazard.ID.preventive.subtracting([.keyNotRead, .nodeLosesGuests])
+    // The machines were seen to have their addresses.
+    let waived = Hazard.ID.preventive.subtracting(Hazard.ID.ofMistypedNames)
     options.hazardRules = options.hazardRules.without(waived.union([.addressNotHere]))
     var snapshot = try rethrowing(store.read())
     // The members' file is the one that changes, whatever this node has on disk.

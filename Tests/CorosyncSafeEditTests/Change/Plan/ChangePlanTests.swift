@@ -75,7 +75,9 @@ struct ChangePlanTests {
     throws
   {
     var bench = try TwinBench()
-    bench.options.forced = row.forced.union(["crypto-changed", "encryption-switched-off"])
+    bench.options.forced = row.forced.union([
+      "crypto-changed", "encryption-switched-off", "no-node-can-fail",
+    ])
     let request = EditRequest(.operations(row.change.operations), command: "a test", user: 0)
     var situation = Situation(
       request: request, edit: try bench.editor().prepare(request), work: row.work)

@@ -9,13 +9,20 @@ import Testing
 struct VoteSeriesTests {
   private static let threeVotes = EditRequest.Content.operations([SetQuorum([], votes: [0: 3])])
 
+  /// Three votes make their node indispensable, which has to be forced.
+  private func forcingBench() throws -> TwinBench {
+    var bench = try TwinBench()
+    bench.options.forced = ["no-node-can-fail"]
+    return bench
+  }
+
   /// The votes of the first node in each content that the cluster has loaded.
   private func loadedVotes(_ bench: TwinBench) -> [UInt32?] {
     bench.cluster.reloads.map { QuorumSettings(Configuration(Document($0))).members.first?.votes }
   }
 
   @Test func theStepsAreOneChangeForTheCaller() throws {
-    let bench = try TwinBench()
+    let bench = try forcingBench()
     let outcome = try bench.run(Self.threeVotes)
     #expect(outcome.result == .verified && outcome.version == 9)
     #expect(loadedVotes(bench) == [2, 3])
@@ -28,7 +35,7 @@ struct VoteSeriesTests {
   }
 
   @Test func earlierStepsAreUndoneIfALaterOneIsNotMade() throws {
-    let bench = try TwinBench()
+    let bench = try forcingBench()
     bench.witness.whenAtStep { $0.number == 1 }
     let outcome = try bench.run(Self.threeVotes)
     #expect(outcome.result == .rolledBack(reasons: ["the next step was not confirmed"]))
@@ -40,7 +47,7 @@ struct VoteSeriesTests {
   }
 
   @Test func theVotesOfSeveralNewNodesAreExpectedFirst() throws {
-    let bench = try TwinBench()
+    let bench = try forcingBench()
     let additions = (4...5).map {
       AddNode(name: "n\($0)", id: nil, addresses: [.lowest: "10.0.0.\($0)"])
     }
