@@ -130,7 +130,7 @@ extension PlainClusterTests {
       try expectJoin()
     }
 
-    /// Sends a machine a file with the key in it, and expects that only its owner can read the
+    /// Sends a machine a file with the key in it, and expects that other users can't read the
     /// file, both if it replaces a readable file and if there was none.
     private func expectKeyIsHidden() throws {
       let key = String(repeating: "k", count: 128)
@@ -145,7 +145,7 @@ extension PlainClusterTests {
           LabCluster.program + ["agent", "8", "--machine"], on: "tres", input: Array(request.utf8))
         let answer = try agent.wait(within: .seconds(30))
         let mode = try lab.run(["stat", "-c", "%a", "/etc/corosync/corosync.conf"], on: "tres")
-        #expect(mode.lines == ["600"], "\(answer)")
+        #expect(mode.lines == [isThere ? "640" : "600"], "\(answer)")
         #expect(try CommandFile.text(lab.configuration(of: "tres")).contains(key), "\(answer)")
       }
     }

@@ -52,7 +52,7 @@ LINK_MOVE_OF_TWO = Change(
 )
 # With each of these, uno is quorate without dos.
 EXTRA_VOTE = Change("extra-vote", "quorum set --votes uno=2", "quorum_votes", PAIR)
-TWO_NODE = Change("two-node", "quorum set two_node=1", "two_node", PAIR)
+TWO_NODE = Change("two-node", "quorum set two_node=1 --force two-node-on-proxmox", "two_node", PAIR)
 DEVICE_ADD = Change(
     "qdevice-add",
     f"qdevice add {DEVICE_HOST} --algorithm ffsplit",
