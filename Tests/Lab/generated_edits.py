@@ -145,6 +145,7 @@ def edits_of_nodes():
 
 
 def edits_of_votes():
+    """None enables two_node on a pair, which asks for two quorate halves, and relies on fencing."""
     for votes in (2, 4):
         yield {"quorum.expected_votes": votes}
     yield {"nodelist.uno.quorum_votes": 3}
@@ -158,7 +159,6 @@ def edits_of_votes():
     yield {"on": "two-node", "quorum.auto_tie_breaker": 1}
     for winner in ("highest", "lowest", 2, 7, "2,1", "dos"):
         yield {"on": "tie-breaker", "quorum.auto_tie_breaker_node": winner}
-    yield {"on": "tie-breaker", "quorum.auto_tie_breaker": None, "quorum.two_node": 1}
 
 
 def edits_of_device():

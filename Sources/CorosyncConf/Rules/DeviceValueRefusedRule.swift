@@ -3,7 +3,8 @@ enum DeviceValueRefusedRule: Rule {
   static let refusingIDs = ids
   static let explanation = RuleExplanation(
     finds:
-      "A value in quorum.device.net or quorum.device.heuristics that corosync-qdevice refuses.",
+      "A value in quorum.device.net or quorum.device.heuristics that corosync-qdevice refuses, "
+      + "or a force_ip_version that excludes the address of the host.",
     why: "corosync accepts the file, but corosync-qdevice does not start, or exits when it reads "
       + "the value. The quorum device then provides no votes.",
     example: ExampleBuilder.device("tls: maybe"),
@@ -11,8 +12,21 @@ enum DeviceValueRefusedRule: Rule {
     source: "corosync-qdevice(8)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
-    guard subject.quorum.netDevice != nil else { return [] }
-    return subject.keys(in: { $0.path.hasPrefix("quorum.device.") }).compactMap { key in
+    guard let net = subject.quorum.netDevice?.net else { return [] }
+    return refusedValues(subject) + excludedHost(net)
+  }
+
+  private static func excludedHost(_ net: QuorumDeviceNet) -> [Diagnostic] {
+    guard let version = net.forcedIPVersion, let family = net.forcedFamily,
+      let address = net.host.flatMap({ IPAddress($0.value) }), address.family != family
+    else { return [] }
+    return oneFinding(
+      at: version.range,
+      "with force_ip_version \(version.value), corosync-qdevice can't connect to \(address); use 0")
+  }
+
+  private static func refusedValues(_ subject: RuleSubject) -> [Diagnostic] {
+    subject.keys(in: { $0.path.hasPrefix("quorum.device.") }).compactMap { key in
       guard key.name != "host", let known = key.ownEntry else { return nil }
       let value = subject.document.text(key.valueRange)
       if key.name == "algorithm", value == "test" {
@@ -33,5 +47,16 @@ enum DeviceValueRefusedRule: Rule {
   private static func advice(_ values: ValueSet) -> String {
     if case .number(let min, let max) = values { return "; use a number from \(min) to \(max)" }
     return values.words.isEmpty ? "" : "; use one of \(quoted(values.words))"
+  }
+}
+
+extension QuorumDeviceNet {
+  /// The only family of addresses to which corosync-qdevice connects; nil for either.
+  package var forcedFamily: IPAddress.Family? {
+    switch forcedIPVersion?.value {
+    case "4": .v4
+    case "6": .v6
+    default: nil
+    }
   }
 }

@@ -24,9 +24,10 @@ extension JobTests {
         "quorum.expected_votes=4", "nodelist.dos.quorum_votes=0",
         "on=two-links \(ping)_interval=1000 \(ping)_timeout=10000",
         "on=device quorum.device.net.algorithm=fsplit",
+        "on=device quorum.device.net.force_ip_version=6",
         "on=tie-breaker quorum.auto_tie_breaker_node=highest",
       ])
-      #expect(result.lines.last == "4 refused, 1 survived", "\(result)")
+      #expect(result.lines.last == "5 refused, 1 survived", "\(result)")
     }
 
     @Test func theMachinesRefuseWhatTheyCannotRun() throws {

@@ -108,14 +108,14 @@ extension PlanLabTests {
       expectRefusal(
         try refusal(of: try file().quorum("expected_votes: 6")), "quorum-lost",
         "the members have 3 votes, and 4 are needed")
-      try expectAccepted(of: try file().quorum("expected_votes: 5"))
+      try expectAccepted(of: try file().quorum("expected_votes: 5"), forcing: "no-node-can-fail")
     }
 
     @Test func theTieBreakerIsKept() throws {
       let original = try file()
       let breaker = original.quorum(
         "auto_tie_breaker: 1", "auto_tie_breaker_node: 3", "wait_for_all: 1")
-      try expectAccepted(of: breaker, isDryRun: false)
+      try expectAccepted(of: breaker, forcing: "tie-breaker-pending", isDryRun: false)
       try lab.stopDaemon("tres")
       try lab.waitForMembership()
       let candidate = try file().withoutNode("tres")
@@ -126,7 +126,7 @@ extension PlanLabTests {
       #expect(forced.status == 0, "\(forced)")
       try lab.startDaemon("tres")
       try lab.waitForMembership()
-      try expectAccepted(of: original, isDryRun: false)
+      try expectAccepted(of: original, forcing: "tie-breaker-pending", isDryRun: false)
     }
 
     /// Hazards that only the machine shows; corosync-cfgtool must refuse the same files.

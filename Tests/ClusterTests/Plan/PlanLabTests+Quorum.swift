@@ -139,7 +139,9 @@ private struct QuorumLab {
   func refusal(of candidate: LabFile) throws -> CommandResult {
     let folder = try CommandFolder()
     let path = try folder.write("candidate.conf", candidate.text)
-    let forced = ["base", "members", "member-removed"].flatMap { ["--force", $0] }
+    let forced = ["base", "members", "member-removed", "no-node-can-fail"].flatMap {
+      ["--force", $0]
+    }
     return try cluster.run(try LabCluster.program + ["apply", path, "--dry-run"] + forced)
   }
 

@@ -61,7 +61,9 @@ import Testing
     defer { lab.takeDown() }
     try lab.require("corosync-edit qdevice setup qnetd --yes")
     let keys = "quorum.device.heuristics.mode=sync quorum.device.heuristics.exec_check=/opt/none"
-    let printed = try lab.require("corosync-edit set \(keys) --restart --yes", prints: "done: ")
+    let set = "corosync-edit set \(keys) --restart --yes"
+    try lab.require(set, status: 1, prints: "device-program-missing")
+    let printed = try lab.require("\(set) --force device-program-missing", prints: "done: ")
     #expect(printed.contains(#/warning: .*/opt/none/#), "\(printed)")
     #expect(!printed.contains(/restart pending|add --restart/), "\(printed)")
   }

@@ -61,17 +61,22 @@ extension DeviceReview {
     return review
   }
 
-  /// Returns an objection if the host or the port is new, and accepts no connection from this node.
+  /// Returns an objection if the host, port or IP version is new, and accepts no connection from this node.
   private func objection(toHostOf net: QuorumDeviceNet, replacing old: QuorumDeviceNet?)
     -> Objection?
   {
     let port = net.portInEffect
-    guard let host = net.host?.value, host != old?.host?.value || port != old?.portInEffect,
-      let reader = change.localNode.host
-    else { return nil }
+    let isSameTarget =
+      net.host?.value == old?.host?.value && port == old?.portInEffect
+      && net.forcedFamily == old?.forcedFamily
+    guard let host = net.host?.value, !isSameTarget, let reader = change.localNode.host else {
+      return nil
+    }
     let addresses = IPAddress(host).map { [$0] } ?? reader.resolver?.addresses(of: host) ?? []
     // A name that does not resolve has its own objection.
-    guard !addresses.isEmpty, reader.acceptsConnection(addresses, port) == false else { return nil }
+    if addresses.isEmpty { return nil }
+    let usable = addresses.filter { net.forcedFamily == nil || $0.family == net.forcedFamily }
+    guard usable.isEmpty || reader.acceptsConnection(usable, port) == false else { return nil }
     return Objection(
       forcedBy: DevicePreflight.CheckID.hostUnreachable,
       "this node can't reach corosync-qnetd at \(redacted(host)), TCP port \(port), so the device "

@@ -125,6 +125,10 @@ extension CoverageTable {
     CoverageRow(
       of: "token-low", ExampleBuilder.totem("token_coefficient: 2000", "token: 99"),
       ExampleBuilder.totem("token_coefficient: 2000", "token: 100")),
+    CoverageRow(
+      of: "device-value-refused",
+      ExampleBuilder.device("force_ip_version: 6").replacing("qnetd.example.org", with: "10.0.0.9"),
+      ExampleBuilder.device("force_ip_version: 4").replacing("qnetd.example.org", with: "10.0.0.9")),
     CoverageRow(of: "slow-failover", pingTimeout(8030), pingTimeout(8029)),
     CoverageRow(of: "slow-failover", pingTimeout(8030), pingTimeout(8030, links: 0...0)),
     CoverageRow(of: "slow-failover", pingTimeout(8030), pingTimeout(8030, mode: "active")),
