@@ -27,9 +27,9 @@ struct DeviceRefusalTests {
     try lab.requireRefusal(of: "qdevice set --port 5999", by: check)
     try lab.requireRestores(afterForcing: check, typo)
 
-    // A device that has no vote loses none.
+    // A pair needs the vote, so a wrong host is refused during an outage of the device too.
     for node in Self.nodes { try lab.require("systemctl stop corosync-qdevice", on: node) }
-    try lab.require("corosync-edit \(typo) --dry-run", prints: "[\(check)]")
+    try lab.require("corosync-edit \(typo) --dry-run", status: 1, prints: "[\(check)]")
   }
 
   @Test func anUnfinishedSetupDoesNotReplaceTwoNode() throws {
