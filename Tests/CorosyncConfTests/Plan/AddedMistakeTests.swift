@@ -9,7 +9,7 @@ struct AddedMistakeTests {
   private static let rulesOfWarnings = RuleSet.standard.rules.filter { $0.severity == .warning }
   private static let refusing = rulesOfWarnings.flatMap { $0.refusingIDs }
 
-  /// The warnings that are only shown. For those of the first group, a hazard has the harmful part.
+  /// The warnings that are only shown; for the first group, a hazard has the harmful part.
   private static let notes: Set<RuleID> = [
     "address-unusable", "config-version-shadowed", "config-version-signed", "consensus-too-low",
     "dotted-node-name", "expected-votes-differ", "fenced-while-forming", "last-man-standing",
