@@ -83,6 +83,11 @@ struct AddedMistakeTests {
     #expect(hazards(from: old, to: old.replacing("500", with: "800")).isEmpty)
   }
 
+  @Test(arguments: ["30", "200"]) func `a low token that becomes lower is new`(token: String) {
+    let old = ExampleBuilder.totem("token: 300")
+    #expect(hazards(from: old, to: old.replacing("300", with: token)).map(\.id) == ["token-low"])
+  }
+
   @Test func `a second mistake of a kind is new`() {
     let old = ExampleBuilder.totem("block_unlisted_ips: off")
     let new = ExampleBuilder.totem("block_unlisted_ips: off", "secauth: yes")

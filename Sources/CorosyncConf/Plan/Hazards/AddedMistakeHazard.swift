@@ -2,6 +2,7 @@
 ///
 /// The hazard has the name of the warning. Findings are counted by rule and key, not compared by
 /// message, so a mistake that the old file has too refuses nothing, even if its numbers change.
+/// The exception is a low token that becomes lower still.
 enum AddedMistakeHazard: HazardRule {
   static let ids = RuleSet.standard.rules.flatMap { $0.refusingIDs }
 
@@ -14,6 +15,7 @@ enum AddedMistakeHazard: HazardRule {
     guard rules.check(new).contains(where: { $0.rule.isAddedMistake }) else { return [] }
     let found = mistakes(in: new)
     let known = mistakes(in: RuleSubject(subject.old, options: subject.options))
+      .filter { !isMadeWorse($0, subject) }
     let knownByKind = Dictionary(grouping: known) { Kind(of: $0, in: subject.old.document) }
     let foundByKind = Dictionary(grouping: found) { Kind(of: $0, in: subject.new.document) }
     let added = foundByKind.flatMap { kind, findings -> [Diagnostic] in
@@ -34,6 +36,13 @@ enum AddedMistakeHazard: HazardRule {
         document[document.lines[$0].name]
       }
     }
+  }
+
+  /// True if the old mistake is a low token, and the change lowers it further.
+  private static func isMadeWorse(_ mistake: Diagnostic, _ subject: HazardSubject) -> Bool {
+    guard let old = subject.old.totem.token, let new = subject.new.totem.token else { return false }
+    return mistake.range == old.range && mistake.rule != SlowFailoverRule.id
+      && new.value < old.value
   }
 
   /// Returns the refusing warnings as `lint` reports them, without those that follow from others.
