@@ -28,6 +28,12 @@ import Testing
     #expect(try copies().isEmpty)
   }
 
+  @Test func `an edit that changes nothing has a result in JSON`() throws {
+    let result = try edit("true", "-y", "--format", "json")
+    #expect(result.status == 0, "\(result)")
+    #expect(result.output.hasPrefix("{") && result.output.contains(#""unchanged""#), "\(result)")
+  }
+
   @Test func saysOfNoFileThatItIsKept() throws {
     let result = try edit("rm", "-y")
     #expect(result.status == 2, "\(result)")

@@ -154,7 +154,9 @@ struct EditCommand: ChangingCommand {
         try isChanged || choosesUnloadedEdit(wasSaved: copy.stamp != stampBeforeEditing, frontEnd)
       guard hasWork else {
         try refuseDuringMove(frontEnd)
-        console.output("nothing was changed")
+        let json: JSONObject = ["result": "unchanged", "file": frontEnd.target.path]
+        try frontEnd.target.screen.printIfJSON(json)
+        if console.format == .text { console.output("nothing was changed") }
         return nil
       }
       let live = try frontEnd.target.store.read().bytes
