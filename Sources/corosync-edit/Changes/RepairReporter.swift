@@ -41,6 +41,7 @@ extension RepairOutcome {
     for edit in savedEdits {
       lines.append("note: an edit that the cluster had not loaded is saved. If you still want it,")
       lines.append("  \(condition)run on \(escaped(edit.node)): \(edit.command)")
+      lines += edit.risks.map { "    \($0)" }
     }
     return lines + next.lines + [summary]
   }

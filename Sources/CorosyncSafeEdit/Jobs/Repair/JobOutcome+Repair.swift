@@ -26,7 +26,8 @@ extension JobOutcome {
       warnings: repair.savedEdits.map { edit in
         Objection(
           node: edit.node, message: "an edit that the cluster had not loaded is saved",
-          advice: "to apply it, run on \(escaped(edit.node)): \(edit.command)")
+          advice: (edit.risks + ["to apply it, run on \(escaped(edit.node)): \(edit.command)"])
+            .joined(separator: "; "))
       },
       file: LocalDaemonProcess.defaultFile, isPastReturn: true, place: nil, change: nil,
       refusal: nil, isRepair: true)

@@ -87,13 +87,7 @@ extension RepairExecution {
       guard let answer = try? ask(node, .repair(task)), let machine = survey[node] else { continue }
       _ = try? ask(node, .repair(.saveEdit(targetBytes, name: "\(name).base", copies: copies)))
       let path = String(decoding: answer, as: UTF8.self)
-      let change = Plan(from: target.file, to: edit.file)
-      let needsRestart =
-        change.needsFullStop
-        || change.hazards.map(\.id).contains(where: Hazard.ID.avoidedByRestart.contains)
-      let method = needsRestart ? "--restart" : "--in-steps"
-      let command = machine.state.line("corosync-edit apply \(path) \(method)")
-      savedEdits.append(.init(node: node, path: path, command: command.description))
+      savedEdits.append(.init(edit.file, savedAt: path, on: machine, over: target.file))
     }
   }
 
@@ -120,5 +114,27 @@ extension RepairExecution {
       return !quorate.isEmpty
     }
     if !isWritten { failures.append(failure.prefixed("cannot write \(Pmxcfs().sharedFile)")) }
+  }
+}
+
+extension RepairOutcome.SavedEdit {
+  /// Describes a saved edit, with the options that `apply` needs for its content.
+  fileprivate init(
+    _ edit: Configuration, savedAt path: String, on machine: SurveyedMachine,
+    over running: Configuration
+  ) {
+    let options = RuleOptions(profile: machine.sharedFile == nil ? nil : .proxmox)
+    let change = Plan(HazardSubject(from: running, to: edit, options: options))
+    let needsRestart =
+      change.needsFullStop
+      || change.hazards.map(\.id).contains(where: Hazard.ID.avoidedByRestart.contains)
+    let unavoidable = change.hazards.filter { $0.kind == .accepted && $0.remedy == nil }
+      .uniqued(on: \.id)
+    let apply: ShellCommand =
+      "corosync-edit apply \(path) \(needsRestart ? "--restart" : "--in-steps")"
+    let forced = apply.appending(unavoidable.flatMap { ["--force", $0.id.rawValue] })
+    self.init(
+      node: machine.label, path: path, command: machine.state.line(forced).description,
+      risks: unavoidable.map { "risk of --force \($0.id.rawValue): \($0.message)" })
   }
 }

@@ -28,6 +28,11 @@ public struct RepairOutcome: Sendable {
 
     /// The command that applies the edit as an ordinary change, to be run on ``node``.
     public let command: String
+
+    /// The risk of each `--force` in the ``command``, one clause each.
+    package var risks: [String] = []
+
+    private enum CodingKeys: CodingKey { case node, path, command }
   }
 
   /// The result of the repair.
