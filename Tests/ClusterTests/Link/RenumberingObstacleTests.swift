@@ -10,6 +10,18 @@ import Testing
       on: node)
   }
 
+  @Test func `a pair in two subnets without a router is not moved`() throws {
+    let lab = try LabCluster.withSSH(["--nodes", "2"])
+    defer { lab.takeDown() }
+    try lab.resolveNamesToNetwork1()
+    try renumber("dos", to: "10.10.20.2", in: lab)
+    let before = try lab.files(of: ["uno", "dos"])
+    try lab.require(
+      "corosync-edit link move 0 --addr dos=10.10.20.2 --yes", status: 1,
+      prints: "but is routed through net1")
+    #expect(try lab.files(of: ["uno", "dos"]) == before)
+  }
+
   @Test func aNewAddressWithoutRouteIsRefusedBeforeTheFirstWrite() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }
@@ -17,6 +29,8 @@ import Testing
     try renumber("tres", to: "10.10.20.3", in: lab)
     let before = try lab.files()
     let move = "corosync-edit link move 0 --addr tres=10.10.20.3 --yes"
+    try lab.require(move, status: 1, prints: "but is routed through net1")
+    try lab.requireOnEachNode("ip route delete default")
     try lab.require(move, status: 1, prints: "no route from")
     #expect(try lab.files() == before)
     try lab.require("\(move) --force links --dry-run")

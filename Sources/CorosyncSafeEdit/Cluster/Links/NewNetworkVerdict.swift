@@ -2,10 +2,19 @@ import CorosyncConf
 
 /// The judgment of the probes that the members have sent to each other's new addresses.
 ///
-/// A firewall may drop everything but corosync's packets. So silence counts only if the silent
-/// machine answers another node on the same link.
+/// A firewall may drop everything but corosync's packets. So silence counts only with other evidence.
 struct NewNetworkVerdict {
   typealias Probe = (path: NewPath, result: PathProbe.Result)
+
+  /// What makes an unanswered ping a fault.
+  enum Evidence {
+    /// The silent machine answers another node on the same link.
+    case ifOthersAreAnswered
+    /// The ping left through the wrong interface, as it does if only the default route takes it.
+    ///
+    /// This suits a renumbering, after which a firewall may admit only those who kept their address.
+    case onDetour
+  }
 
   static let risk = "the change fails after the reload if the link does not connect"
 
@@ -13,6 +22,7 @@ struct NewNetworkVerdict {
   private let rehearsed: Set<NewPath>
   private let endpoints: [NodeID: [LinkEndpoint]]
   private let configuration: Configuration
+  private let evidence: Evidence
 
   /// Keeps the probes that count.
   ///
@@ -20,7 +30,7 @@ struct NewNetworkVerdict {
   /// only if they explain a silence: no route, or no neighbor.
   init(
     probes: [Probe], rehearsed: Set<NewPath> = [], endpoints: [NodeID: [LinkEndpoint]] = [:],
-    configuration: Configuration
+    configuration: Configuration, silenceCounts evidence: Evidence = .ifOthersAreAnswered
   ) {
     self.probes = probes.filter { path, result in
       // An offline node is expected to be silent, so only a missing route to it counts.
@@ -30,6 +40,7 @@ struct NewNetworkVerdict {
     self.rehearsed = rehearsed
     self.endpoints = endpoints
     self.configuration = configuration
+    self.evidence = evidence
   }
 
   /// One objection for each node or group of nodes that is cut off, by link.
@@ -94,6 +105,7 @@ struct NewNetworkVerdict {
       if working.contains(probe.path.pair) { return false }
       return switch probe.result {
       case .noRoute, .unresolved: true
+      case .unanswered where evidence == .onDetour: detours(of: [probe]) != nil
       case .unanswered: answering.contains(probe.path.to)
       case .answered, .untested: false
       }

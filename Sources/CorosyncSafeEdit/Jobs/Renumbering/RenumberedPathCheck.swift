@@ -8,7 +8,7 @@ struct RenumberedPathCheck {
   let renumbering: Situation.Renumbering
   let survey: Survey
 
-  /// Returns the objections for missing routes, and for neighbors that don't answer ARP.
+  /// Returns the objections for missing or wrong routes, and for neighbors that don't answer ARP.
   func objections(_ surveyor: Surveyor) -> [Objection] {
     let paths = paths
     var probes: [NewNetworkVerdict.Probe] = []
@@ -20,11 +20,10 @@ struct RenumberedPathCheck {
       let facts = try? [machine].values(RepairFacts.self, of: task, in: nil).first?.get()
       probes += zip(own, facts?.probes ?? []).map { ($0, $1) }
     }
-    // A firewall may still admit pings only from the old addresses.
-    probes.removeAll { $0.result == .unanswered }
-    let isAnySilent = probes.contains { $0.result == .unresolved }
+    let isAnySilent = probes.contains { $0.result == .unresolved || $0.result == .unanswered }
     return NewNetworkVerdict(
-      probes: probes, endpoints: isAnySilent ? endpoints(surveyor) : [:], configuration: file
+      probes: probes, endpoints: isAnySilent ? endpoints(surveyor) : [:], configuration: file,
+      silenceCounts: .onDetour
     ).objections
   }
 
