@@ -44,6 +44,7 @@ import Testing
   @Test func aRenumberedNodeWithAHostNameSeesItsMissingRoute() throws {
     let lab = try LabCluster.withHostNames([])
     defer { lab.takeDown() }
+    try lab.requireOnEachNode("ip route delete default")
     try lab.renumber("tres", to: "10.10.20.3")
     try lab.resolveTres(to: "10.10.20.3")
     let report = try lab.doctor(on: "tres", saying: "no route to 10.10.0.1 or 10.10.0.2")

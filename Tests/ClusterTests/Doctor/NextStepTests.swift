@@ -72,6 +72,7 @@ import Testing
   @Test func `a missing route is not called a dead machine`() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }
+    try lab.requireOnEachNode("ip route delete default")
     try lab.renumber("tres", to: "10.10.20.3")
     let report = try lab.doctor(on: "tres", saying: "there is no route to 10.10.0.1 or 10.10.0.2")
     #expect(!report.output.contains(/is down|quorum expected|link move/), "\(report)")
@@ -91,6 +92,7 @@ import Testing
   @Test func `an offline node is not moved to an address without a route`() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }
+    try lab.requireOnEachNode("ip route delete default")
     try lab.crash("tres")
     try lab.cut("tres", network: 0)
     try lab.waitForMembership()

@@ -111,6 +111,7 @@ import Testing
     try lab.require(
       "corosync-edit link add --network 10.10.1.0/24", status: 1, prints: "tres is offline")
 
+    try lab.require("ip route delete default")
     let unrouted = "corosync-edit link move 0 --addr tres=10.10.20.3 --force members --dry-run"
     try lab.require(unrouted, status: 1, prints: "no route from 10.10.0.1 to 10.10.20.3")
     let hosts = try "\(lab.labFolder)/hosts"

@@ -174,6 +174,8 @@ struct PmxcfsMembershipTests {
     try lab.require("systemctl stop pve-cluster", on: "tres")
     #expect(try lab.edit("verify").status == 1)
     try lab.require("rm -r /var/lib/pve-cluster", on: "tres")
-    for node in ["uno", "tres"] { #expect(try lab.edit("verify", on: node).status == 0) }
+    try lab.require("corosync-edit verify")
+    // Without `/etc/pve`, it knows no address at which the others accept ssh.
+    try lab.require("corosync-edit verify --here", on: "tres")
   }
 }
