@@ -78,10 +78,9 @@ extension SafeEditError {
 extension EditOutcome {
   var exitStatus: ExitStatus {
     switch result {
-    case .unconfirmed where isRollbackHeld: .uncertain
     case .unchanged, .dryRun, .written, .verified, .unconfirmed: .done
     case .rolledBack: .rolledBack
-    case .uncertain: .uncertain
+    case .held, .uncertain: .uncertain
     }
   }
 }

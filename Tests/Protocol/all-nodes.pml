@@ -18,8 +18,9 @@
  * -DCONFIRM   the user has to confirm (--confirm-within)
  * -DOFFLINE   a crashed node may never return, and the operator may close the change without a node that is
  *             offline ("recover --force members"), even if that one returns after all
- * -DHOLD      as -DCONFIRM, but two nodes need the new file for quorum while the third is away, so they hold
- *             the rollback; the operator may then keep the change ("confirm --force members")
+ * -DHOLD      as -DCONFIRM, but while a node is away, the rollback is unsafe or has no purpose for the other
+ *             two, so they hold it; the operator may then keep the change ("confirm --force members"). In half
+ *             of the runs, a node that is alone holds it too
  * -DSLOW=N    node N may need longer than all margins, so that the others end before it has acted
  */
 #ifdef HOLD
@@ -61,6 +62,7 @@ byte taker;             /* ... by this node, with which the decision is lost if 
 bool hit[3];            /* has crashed, restarted or been cut off, which excuses its own absence */
 bool pardon;            /* something has happened that excuses a split of any nodes */
 #ifdef HOLD
+bool careful;           /* a node that is alone holds the rollback too */
 bool rejected[3];       /* told to roll back, which no hold delays */
 bool keeper[3];         /* was a member when the operator confirmed the change without the offline node */
 bool final[3];          /* ... and knows that all members have closed it */
@@ -164,7 +166,7 @@ inline program() {
 #ifdef HOLD
 /* A node that has not loaded the new file could never rejoin, and so never end a hold. */
 #define loaded(j) (file[j] != 0 && (!up[j] || ver[j] != 0))
-#define HELD(i)  (MAYHOLD(i) && !alone(i) && !all(i,1) && loaded(0) && loaded(1) && loaded(2) && !rejected[i])
+#define HELD(i)  (MAYHOLD(i) && (careful || !alone(i)) && !all(i,1) && loaded(0) && loaded(1) && loaded(2) && !rejected[i])
 #else
 #define HELD(i)  0
 #endif
@@ -243,7 +245,7 @@ inline program() {
  * ForcedConfirmation in the code. Whatever fails ends it. */
 #define agrees_to_keep(j) (guard[j] && !cut[j] && file[j] == 1 && ver[j] == 1 && !rejected[j])
 #define willing(i,j) (!sees(i,j) || agrees_to_keep(j))
-#define KEEP(i)    (stop && kpc == 0 && !done && !excused[0] && !excused[1] && !excused[2] && HELD(i) && willing(i,0) && willing(i,1) && willing(i,2))
+#define KEEP(i)    (stop && kpc == 0 && !done && !excused[0] && !excused[1] && !excused[2] && HELD(i) && !alone(i) && willing(i,0) && willing(i,1) && willing(i,2))
 #define has_kept(j) (!keeper[j] || !guard[j] && file[j] == 1)
 #define K          ((kpc - 1) % 3)
 inline confirmation() {
@@ -304,6 +306,9 @@ inline confirmation() {
 #define sound(i)   (gone[i] || ver[i] == file[i] && !guard[i] && told(i))
 
 init {
+#ifdef HOLD
+  if :: careful = true :: skip fi;
+#endif
   do
   :: !stop && !(pc == 10 && (due[0] || due[1] || due[2])) -> d_step { printf("program step %d\n", pc); program() }
   :: !stop -> printf("program gone before step %d\n", pc); stop = true

@@ -18,6 +18,7 @@ enum Event {
   /// A new link has had enough answers to its pings.
   case linkStart
   case endOfOutage(Networks.Outage)
+  case startOfDeviceHost
   /// The end of a fault.
   case mend(Fault, node: Int)
   case resume(program: Int)
@@ -177,6 +178,7 @@ extension World.State {
     case .joinGroup(let member): joinGroup(member)
     case .linkStart: noticeLinks(after: Self.timeToJoin)
     case .endOfOutage(let outage): end(outage)
+    case .startOfDeviceHost: site?.isDeviceHostDown = false
     case .giveUp(let pipe): giveUp(pipe)
     case .mend(let fault, let node): mend(fault, node: node)
     case .strike(let fault, let agent): strike(fault, agent: agent)

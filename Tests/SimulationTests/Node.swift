@@ -500,6 +500,8 @@ extension World.State {
     if nodes[node].corosync.members == Set(new.votes.keys) {
       nodes[node].corosync.hasSeenAll = true
     }
+    // A reload that turns `two_node` on does not wait for the other node.
+    if new.hasTwoNode, current?.hasTwoNode == false { nodes[node].corosync.hasSeenAll = true }
     if isNew {
       nodes[node].contentsRun.append(new)
       nodes[node].corosync.expectedVotes = nil

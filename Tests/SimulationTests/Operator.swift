@@ -114,7 +114,10 @@ struct Operator: Sendable {
   }
 
   private func confirm(at node: Int) {
-    guard runOverriding(.confirm, at: node) == nil else { return }
+    if let refusal = runOverriding(.confirm, at: node) {
+      if refusal.leadsToQuorum { lowerExpectedVotes(at: node) }
+      return
+    }
     simulation.answers.withLock { answers in
       let waiting = answers.filter { $0.kind == .waiting }
       answers += waiting.map { .init(kind: .verified, line: $0.line, words: "confirmed by force") }

@@ -141,7 +141,7 @@ extension Simulation.Answer.Kind {
       case .verified, .unchanged, .written: .verified
       case .rolledBack: .rolledBack
       case .uncertain: .uncertain
-      case .unconfirmed: .waiting
+      case .unconfirmed, .held: .waiting
       case .dryRun: .notWritten
       }
   }

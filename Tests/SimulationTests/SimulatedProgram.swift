@@ -86,10 +86,17 @@ extension SimulatedProgram: MachineEnvironment {
         if state.site?.hasDeadNIC(between: [path.local, path.remote]) == true {
           return .unresolved
         }
+        let owner = state.site?.machines.firstIndex {
+          $0.addresses.map(\.description).contains(path.remote)
+        }
+        if let owner, state.networks != nil, !state.nodes[owner].isUp { return .unresolved }
         return state.networks?.probe(path.remote, from: node) ?? .untested
       }
     }
   }
+
+  func hasLivePath(among paths: [PathProbe.Ends]) -> Bool { probe(paths).contains { !$0.isDead } }
+  func log(_ line: String) {}
 
   func probeMTU(_ paths: [PathProbe.Ends], size: Int) -> [PathMTUProbe.Result] {
     paths.map { _ in .fits }

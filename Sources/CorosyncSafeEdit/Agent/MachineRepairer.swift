@@ -128,7 +128,7 @@ extension MachineRepairer {
     facts.probes = request.paths.map(machine.probe)
 
     facts.changes = entries.prefix(Self.changeLimit).compactMap(change)
-    facts.openChange = try entries.first(where: \.isOpen).map(state(of:))
+    facts.openChange = try entries.first(where: \.isOpen).map { try state(of: $0, in: cluster) }
     facts.proxmox = proxmox()
     // If the record can't be read, that is ignored here, since the state of the machine reports it.
     facts.logins = try? JobFolder(in: state, clock: machine.clock).record()?.logins
@@ -234,8 +234,8 @@ extension MachineRepairer {
       switch entry.stage {
       case .verified, .stands: .verified
       case .rolledBack: .rolledBack
-      // A change that nobody has confirmed is bound to be rolled back.
-      default: isUnconfirmed(entry) ? .rolledBack : .other
+      // A change that nobody has confirmed is bound to be rolled back, unless that is held.
+      default: isUnconfirmed(entry) && entry.holdReasons == nil ? .rolledBack : .other
       }
     let overruled = journal.wasConfirmedByForce(entry.id) ? entry.change.wayBackVersion : nil
     return RepairFacts.Change(
@@ -243,12 +243,18 @@ extension MachineRepairer {
       overruledVersion: overruled.flatMap { UInt64($0) })
   }
 
-  private func state(of entry: JournalEntry) throws -> RepairFacts.OpenChange {
+  private func state(of entry: JournalEntry, in cluster: ClusterState?) throws
+    -> RepairFacts.OpenChange
+  {
     let now = machine.clock.now()
     // A change that waits for confirmation is not stalled before its deadline.
     let expectedEnd = entry.deadline ?? entry.id.time
     let isOverdue = expectedEnd.seconds(until: now) >= Self.stallSeconds
-    if !isOverdue, try journal.isHeldOrTakenOver(entry, clock: machine.clock) { return .inProgress }
+    if !isOverdue, try journal.isHeldOrTakenOver(entry, clock: machine.clock) {
+      let isRolledBack = cluster?.loadedVersion.flatMap(entry.content(withVersion:)) == .wayBack
+      let isGuarded = entry.process.command == ChangeGuard.command
+      return isGuarded && (isRolledBack || entry.holdReasons != nil) ? .awaitsNodes : .inProgress
+    }
     return isUnconfirmed(entry) ? .unconfirmed : .stalled
   }
 
@@ -319,7 +325,8 @@ extension MachineRepairer {
     }
     let store = try ConfigurationStore(
       path: path, state: state, process: process(command), backend: .directory,
-      clock: machine.clock)
+      clock: machine.clock
+    ).logging(to: machine.log)
     let lock = try store.lock()
     defer { lock.release() }
     let snapshot = try store.read()

@@ -12,8 +12,8 @@ package final class NodeAgent {
   /// The agent's name in the journal.
   static let command = ChangeGuard.agentCommand
 
-  /// The versions of the protocol between the nodes that the agent understands.
-  package static var supportedVersions: ClosedRange<Int> { NodeProtocol.supportedVersions }
+  /// The version of the protocol between the nodes.
+  package static var protocolVersion: Int { NodeProtocol.version }
 
   /// The node's record of the change, with what is needed to carry it out.
   struct RecordedChange {

@@ -124,7 +124,7 @@ public struct EditOptions: Sendable {
     let hazards = HazardRuleSet.standard.rules.flatMap { $0.ids }
     let others: Set<CheckName> = [
       .base, .hardLinks, .daemonRefuses, .linkQuality, .knetMTUTooHigh, .knetMTUUnmeasured,
-      .slowNameLookup, .nodeSeparated,
+      .slowNameLookup, .nodeSeparated, .otherPartition,
     ]
     return Set(rules.map(\.rawValue)).union(hazards.map(\.rawValue))
       .union(Workloads.CheckID.allCases.map(\.rawValue))
@@ -159,7 +159,7 @@ extension EditOptions {
   /// These are all checks but the subtracted ones. Those concern the present state: without them a
   /// rollback could split the cluster, cut a node off, or never reach the nodes.
   static let checksWaivedForRollback = CheckName.set(of: forcibleNames)
-    .subtracting([.quorum, .members, .version, .base, .configVersionShadowed])
+    .subtracting([.quorum, .members, .otherPartition, .version, .base, .configVersionShadowed])
     .subtracting(hazardsOfRollback.map { CheckName($0) })
 
   /// The hazards that refuse even a rollback.

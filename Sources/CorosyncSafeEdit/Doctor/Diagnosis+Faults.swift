@@ -43,7 +43,7 @@ extension Diagnosis {
     guard var request = survey.awaitedDecision(here: here ?? named) else { return findings }
     guard findings.contains(where: { $0.cause.kind == .changeUnfinished }) else {
       // A single change leaves nothing unfinished, and scripts run `doctor` before they confirm it.
-      request.isNote = request.work?.holdReasons == nil && !request.isOfMissedRollback
+      if request.work?.holdReasons == nil, !request.isOfMissedRollback { request.isNote = true }
       return findings + [Finding(node: nil, cause: request, concerned: Set(labels))]
     }
     return findings.map { finding in

@@ -31,7 +31,6 @@ private struct Summary {
 extension FileOutcome {
   fileprivate var summary: Summary {
     switch self {
-    case .single(let outcome) where outcome.isRollbackHeld: Summary(ofHeld: outcome)
     case .single(let outcome): Summary(of: outcome.result)
     case .series(let outcome): Summary(of: outcome)
     }
@@ -61,16 +60,14 @@ extension Summary {
     case .verified: self.init(result: "the change is verified on all members")
     case .unconfirmed(let seconds):
       self.init(result: "the change will be rolled back in \(seconds) s unless it is confirmed")
+    case .held(let reasons):
+      self.init(
+        result: "the change stays until it can be rolled back without harm, or is confirmed",
+        reasons: reasons)
     case .rolledBack(let reasons): self.init(result: "the change was rolled back", reasons: reasons)
     case .uncertain(let reasons):
       self.init(result: "the outcome is uncertain", reasons: reasons, needsRecovery: true)
     }
-  }
-
-  init(ofHeld outcome: EditOutcome) {
-    self.init(
-      result: "the change stays until it can be rolled back without harm, or is confirmed",
-      reasons: outcome.reasons)
   }
 
   init(of outcome: SeriesOutcome) {
@@ -86,10 +83,9 @@ extension Summary {
     case .stopped(let error):
       let reasons = error.reasons.map(\.description)
       self.init(result: progress, reasons: reasons, needsRecovery: !outcome.wasDiscarded)
-    case .failed(let step) where step.isRollbackHeld: self.init(ofHeld: step)
     case .failed(let step):
       switch step.result {
-      case .rolledBack where outcome.wasDiscarded, .uncertain: self.init(of: step.result)
+      case .rolledBack where outcome.wasDiscarded, .held, .uncertain: self.init(of: step.result)
       case .rolledBack(let reasons):
         self.init(result: progress, reasons: reasons, needsRecovery: true)
       default: self.init(of: .uncertain(reasons: ["the last step may or may not be confirmed"]))

@@ -43,7 +43,8 @@ public struct ChangeOutcome: Sendable {
   /// inside the call. It is also so after a failure, if ``EditOutcome/isRollbackHeld``.
   public var awaitsConfirmation: Bool {
     switch file {
-    case .single(let outcome): if case .unconfirmed = outcome.result { true } else { false }
+    case .single(let outcome):
+      if case .unconfirmed = outcome.result { true } else { outcome.isRollbackHeld }
     case .series(let outcome): outcome.failedStep?.isRollbackHeld == true
     case nil: false
     }

@@ -35,6 +35,8 @@ extension ConfigurationStore {
         file, on: backend, ifStill: snapshot, allowingHardLinks: allowingHardLinks)
       _ = try ignoringStage(writer.replace(with: bytes, by: name))
     }
+    journal.log(
+      "replaced an unloaded edit in \(file.realPath); it is saved as \(pathOfSavedEdit(edit))")
   }
 }
 

@@ -49,6 +49,7 @@ extension ConfigurationStore {
         }
         throw error.error
       }
+      journal.logWrite(of: .new, about: held.entry)
       do throws(StoreError) {
         try held.advance(to: .written)
       } catch {
@@ -133,7 +134,9 @@ extension ConfigurationStore {
       // A program that was killed here may have left its temporary file.
       let leftover = entry.file.sibling(entry.temporaryName)
       _ = try calling(file.fileSystem.removeIfPresent(leftover))
-      return try ignoringStage(writer.replace(with: bytes, by: entry.temporaryName))
+      let warnings = try ignoringStage(writer.replace(with: bytes, by: entry.temporaryName))
+      journal.logWrite(of: content, about: entry)
+      return warnings
     }
   }
 }

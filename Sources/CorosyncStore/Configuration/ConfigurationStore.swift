@@ -10,7 +10,7 @@ public struct ConfigurationStore: Sendable {
   public let file: ConfigurationFile
 
   /// The journal of its changes.
-  public let journal: Journal
+  public private(set) var journal: Journal
 
   /// The kind of file system that contains the file.
   public let backend: ConfigurationBackend
@@ -102,6 +102,13 @@ public struct ConfigurationStore: Sendable {
       path: path, state: journal.directory, process: journal.process, backend: .directory,
       clock: clock)
     store.sharedFile = file.realPath
+    return store.logging(to: journal.log)
+  }
+
+  /// Returns a store that reports each write, confirmation, hold and rollback in one line.
+  package func logging(to log: @escaping @Sendable (String) -> Void) -> ConfigurationStore {
+    var store = self
+    store.journal.log = log
     return store
   }
 

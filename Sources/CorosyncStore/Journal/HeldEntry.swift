@@ -68,12 +68,19 @@ public final class HeldEntry: Sendable {
   package func endHold() throws(StoreError) { try change { $0.holdReasons = nil } }
 
   private func change(_ body: (inout JournalEntry) -> Void) throws(StoreError) {
-    try state.withLock { state throws(StoreError) in
+    let (old, new) = try state.withLock { state throws(StoreError) in
       guard let hold = state.hold else { throw .lockReleased }
-      var entry = state.entry
+      let old = state.entry
+      var entry = old
       body(&entry)
       try calling(journal.rewrite(entry, hold: hold))
       state.entry = entry
+      return (old, entry)
+    }
+    if new.stage == .confirmed, old.stage != .confirmed { journal.log("confirmed", about: new) }
+    if old.holdReasons == nil, let reasons = new.holdReasons {
+      journal.log(
+        "the rollback is held, because \(reasons.joined(separator: ", and "))", about: new)
     }
   }
 

@@ -14,6 +14,9 @@ public struct Journal: Sendable {
   let pmxcfs: Pmxcfs?
   let clock: any StoreClock
 
+  /// Gets a line for each write, confirmation, hold and rollback.
+  var log: @Sendable (String) -> Void = { _ in }
+
   package init(
     directory: StateDirectory, process: ProcessFacts, pmxcfs: Pmxcfs? = nil, clock: any StoreClock
   ) {

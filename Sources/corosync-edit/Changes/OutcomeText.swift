@@ -40,7 +40,7 @@ struct OutcomeText {
       "\(state): \(reachedNodes) run config_version \(version)"
     case .verified:
       "\(state): \(membersRun) config_version \(version)"
-    case .unconfirmed where outcome.isRollbackHeld:
+    case .held:
       "\(reachedNodes) \(outcome.nodes.count - outcome.lostNodes.count == 1 ? "stays" : "stay") on "
         + "config_version \(version) until the rollback is harmless, or you confirm the change"
     case .unconfirmed(let seconds):
@@ -143,7 +143,7 @@ struct OutcomeText {
     switch outcome.result {
     case .unchanged, .dryRun, .written: false
     // The summary names the nodes.
-    case .verified where isOfAllNodes, .unconfirmed: false
+    case .verified where isOfAllNodes, .unconfirmed, .held: false
     case .verified: evenIfHealthy || !outcome.edit.candidate.nodes(awayFrom: state).isEmpty
     case .rolledBack, .uncertain: evenIfHealthy || !isRestoredEverywhere
     }

@@ -38,9 +38,10 @@ struct AgentCommand: ParsableCommand {
     guard ifVersion == nil || ifVersion == Self.usableVersion else {
       throw ValidationError("this program has another version")
     }
-    guard NodeAgent.supportedVersions.contains(version) else {
+    guard version == NodeAgent.protocolVersion else {
       throw ValidationError(
-        "this program speaks version \(NodeAgent.supportedVersions.upperBound), not \(version)")
+        "this corosync-edit speaks protocol \(NodeAgent.protocolVersion), and its caller \(version); "
+          + "build the caller with the release that is installed")
     }
   }
 

@@ -66,8 +66,8 @@ struct RollbackCommand: ConfirmOrRollbackCommand {
     commandName: "rollback",
     abstract: "Roll back a change that was made with --confirm-within, now.",
     discussion: """
-      The rollback is refused if it would cost quorum or a member, because a node or a link has \
-      failed since the change.
+      The rollback is refused if it would cost quorum or a member, or could leave two partitions \
+      quorate.
       """)
 
   @Flag(help: "Show the change that would be rolled back; change nothing.")

@@ -142,7 +142,7 @@ extension PlainClusterTests {
       for isThere in [true, false] {
         if !isThere { _ = try lab.run(["rm", "/etc/corosync/corosync.conf"], on: "tres") }
         let agent = try lab.start(
-          LabCluster.program + ["agent", "8", "--machine"], on: "tres", input: Array(request.utf8))
+          LabCluster.program + ["agent", "10", "--machine"], on: "tres", input: Array(request.utf8))
         let answer = try agent.wait(within: .seconds(30))
         let mode = try lab.run(["stat", "-c", "%a", "/etc/corosync/corosync.conf"], on: "tres")
         #expect(mode.lines == [isThere ? "640" : "600"], "\(answer)")

@@ -34,6 +34,34 @@ import Testing
     }
   }
 
+  @Test func aTestOfTheFailoverKeepsTheCountdownAndIsLogged() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    try lab.require("corosync-edit link add --network 10.10.1.0/24 \(Self.unconfirmed)")
+    try lab.cut("dos", network: 0)
+    try lab.require("until journalctl -t corosync-edit | grep -q held; do sleep 1; done")
+    let status = try lab.edit("status").output
+    #expect(status.contains(/rolled back in \d{3} s unless you confirm it; at the moment its/))
+    #expect(!status.contains("rolled back automatically"), "\(status)")
+
+    try lab.mend("dos", network: 0)
+    try lab.require("until corosync-edit rollback; do sleep 1; done")
+    try lab.require("corosync-edit set totem.max_messages 12 \(Self.unconfirmed)")
+    try lab.require("corosync-edit confirm")
+    let log = try lab.require("journalctl -t corosync-edit")
+    let events = log.matches(of: /\): (wrote|rolled back|confirmed|the rollback is held)/).map(\.1)
+    #expect(events == ["wrote", "the rollback is held", "rolled back", "wrote", "confirmed"])
+  }
+
+  @Test func theLogHasNoSecret() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    let key = String(repeating: "secret", count: 30)
+    try lab.require("corosync-edit set totem.key \(key) --yes")
+    let log = try lab.require("journalctl -t corosync-edit", on: "dos", prints: "wrote")
+    #expect(!log.contains("secret"), "\(log)")
+  }
+
   @Test func aNewMachineGetsNoFile() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }

@@ -14,5 +14,8 @@ struct AwaitedConfirmationTests {
     let outcomes = [verified, unconfirmed, held].map { ChangeOutcome(file: .single($0)) }
     #expect(outcomes.map(\.awaitsConfirmation) == [false, true, true])
     #expect(outcomes.map(\.isSuccess) == [true, true, false])
+    #expect(held.result.nameAndReasons.name == "held")
+    #expect(
+      held.reasons == ["a link is down", "the rollback is held, because quorum would be lost"])
   }
 }

@@ -37,6 +37,8 @@ struct TwinMachine: MachineEnvironment {
   var resultOfProbes = PathProbe.Result.untested
 
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] { paths.map { _ in resultOfProbes } }
+  func hasLivePath(among paths: [PathProbe.Ends]) -> Bool { probe(paths).contains { !$0.isDead } }
+  func log(_ line: String) {}
 
   func answering(_ addresses: [IPAddress]) -> Set<IPAddress> { [] }
 

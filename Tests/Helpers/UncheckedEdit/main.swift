@@ -47,7 +47,7 @@ func edit(_ path: String, _ value: String) throws -> Int32 {
   switch outcome.result {
   case .unchanged, .dryRun, .written, .verified, .unconfirmed: return 0
   case .rolledBack: return 4
-  case .uncertain(let reasons):
+  case .uncertain(let reasons), .held(let reasons):
     print("uncertain: \(reasons.joined(separator: "; "))")
     return 5
   }

@@ -54,6 +54,10 @@ class Drill:
         self.traffic.nodes = [node for node in self.traffic.nodes if node not in excuse.absent]
         return excuse
 
+    def excuse_isolation(self) -> list[Excuse]:
+        """Accepts that every node is alone."""
+        return [self.excuse(Excuse(frozenset([node]))) for node in self.cluster.running]
+
     def change(self, seconds: int) -> Command:
         """Makes the change, starts what it adds, and leaves that long to confirm it."""
         layout = self.cluster.layout
@@ -113,6 +117,10 @@ class Drill:
         for node in filter(self._has_left_change, self.survivors):
             raise Fault(f"{node} has rolled back")
 
+    def require_hold_everywhere(self) -> None:
+        for node in filter(self._has_left_change, self.cluster.running):
+            raise Fault(f"{node} has rolled back")
+
     def require_rollback_by_deadline(self) -> None:
         wait_until(
             lambda: all(map(self._has_left_change, self.survivors)),
@@ -135,25 +143,20 @@ class Drill:
         self.require_change()
         return self.advice(command, verb)
 
-    def dismiss_added_node(self) -> None:
-        """A rollback removes a node that the change has added."""
-        if self.cluster.layout.has_spare_machine:
-            self.timeline.expect(Excuse(frozenset([self.cluster.running.pop()])))
-
     def await_rollback(self) -> None:
         wait_until(
             lambda: all(map(self.judge.has_original_file, self.cluster.running)),
             "a file was not rolled back",
             seconds=SECONDS_OF_HOLD + SECONDS_TO_WAIT,
         )
-        self._await_end_of_guards()
+        self.await_end_of_guards()
         self.judge.await_rollback()
 
     def await_commit(self) -> None:
-        self._await_end_of_guards()
+        self.await_end_of_guards()
         self.judge.await_settings(self.changed, "not kept")
 
-    def _await_end_of_guards(self) -> None:
+    def await_end_of_guards(self) -> None:
         """After that, nothing can change the files any more."""
         cluster = self.cluster
         wait_until(

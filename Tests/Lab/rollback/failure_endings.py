@@ -7,10 +7,12 @@ from typing import Callable
 
 from hand_edits.cluster import Fault
 
-from .cluster import wait_until
+from . import services
+from .cluster import PACEMAKER, PMXCFS, wait_until
 from .drill import DEADLINE, LONG_DEADLINE, SECONDS_OF_GRACE, SECONDS_OF_HOLD, Drill
-from .failures import CRASH_OF_TRES, Split
+from .failures import CRASH_OF_DOS, CRASH_OF_TRES, NEW_CABLES, Split
 from .holds import Hold
+from .judge import Snapshot
 from .timeline import Excuse
 
 FailureEnding = Callable[[Drill], None]
@@ -19,13 +21,16 @@ FailureEnding = Callable[[Drill], None]
 SECONDS_OF_SLOW_DISK = 5
 SECONDS_TO_REJOIN = 20
 PORT_OF_QNETD = 5403
+FAULTS_REMAIN = 5
+SECONDS_OF_OUTAGE = 12
+# The deadline that a job sets for its own change.
+SECONDS_OF_JOB = 180
 
-# The rollback would do harm, and the deadline passes.
+# The rollback is unsafe or has no purpose, and the deadline passes.
 
 
 def held_mend(drill: Drill) -> None:
     hold_past_deadline(drill)
-    drill.dismiss_added_node()
     mend_and_await_rollback(drill)
 
 
@@ -57,6 +62,97 @@ def held_reboot(drill: Drill) -> None:
     time.sleep(SECONDS_OF_GRACE)
     drill.require_change()
     mend_and_roll_back(drill)
+
+
+def held_outage(drill: Drill) -> None:
+    """The new network fails too, for some seconds."""
+    hold_past_deadline(drill)
+    excuses = drill.excuse_isolation()
+    drill.operator.note("the new network fails")
+    NEW_CABLES.strike(drill.cluster)
+    time.sleep(SECONDS_OF_OUTAGE)
+    NEW_CABLES.mend(drill.cluster)
+    services.await_one_partition(drill.cluster)
+    time.sleep(SECONDS_OF_GRACE)
+    for excuse in excuses:
+        excuse.end()
+    drill.require_change()
+    mend_and_roll_back(drill)
+
+
+def held_rescue(drill: Drill) -> None:
+    """The new network fails too, for good, and the operator moves link 0 to a third one."""
+    hold_past_deadline(drill)
+    drill.excuse_isolation()
+    cluster = drill.cluster
+    NEW_CABLES.strike(cluster)
+    wait_until(
+        lambda: not any(cluster.partition(node).is_quorate for node in cluster.running),
+        "a node keeps its quorum",
+        pause=0.5,
+    )
+    # Its result names link 1, which stays dead.
+    drill.operator.run("link move 0 --network 10.10.2.0/24 --yes").await_exit(0, FAULTS_REMAIN)
+    drill.await_return()
+    drill.await_end_of_guards()
+
+
+def held_qnetd_restart(drill: Drill) -> None:
+    """The survivor needs the vote of the device, and loses it for some seconds."""
+    hold_past_deadline(drill)
+    cluster = drill.cluster
+    excuse = drill.timeline.expect(Excuse(inquorate=frozenset(drill.survivors)))
+    cluster.lab("stop", "qnetd")
+    wait_until(lambda: not cluster.partition("uno").is_quorate, "uno keeps its quorum", pause=0.5)
+    time.sleep(SECONDS_OF_OUTAGE)
+    cluster.lab("start", "qnetd")
+    wait_until(lambda: cluster.partition("uno").is_quorate, "uno gets no quorum", pause=0.5)
+    excuse.end()
+    drill.require_change()
+    mend_and_roll_back(drill)
+
+
+def held_fenced(drill: Drill) -> None:
+    """dos is cut off and fenced, and boots before its deadline while it is still cut off."""
+    drill.change(2 * DEADLINE)
+    drill.strike()
+    fence_and_pass_deadline(drill)
+    mend_and_await_links(drill)
+    drill.operator.run("confirm").await_exit(0)
+    drill.await_commit()
+
+
+def job_fenced(drill: Drill) -> None:
+    """The same happens to dos as soon as a job has started tres."""
+    cluster = drill.cluster
+    for name in "corosync.conf", "authkey":
+        cluster.path("tres", f"etc/{name}").unlink()
+    command = drill.operator.run(f"{drill.operator.change.command} --yes")
+    wait_until(lambda: "tres" in cluster.partition("uno").members, "tres does not join")
+    drill.deadline = time.monotonic() + SECONDS_OF_JOB
+    cluster.running.append("tres")
+    drill.changed = Snapshot(cluster.file("uno"), {})
+    drill.strike()
+    wait_until(command.has_exited, "the job does not give up")
+    drill.operator.run("status").await_output("its change will be rolled back")
+    fence_and_pass_deadline(drill)
+    mend_and_await_links(drill)
+    time.sleep(SECONDS_OF_HOLD + SECONDS_OF_GRACE)
+    drill.require_hold_everywhere()
+    drill.changed = drill.judge.snapshot()
+    drill.operator.run("recover --yes").await_exit(0)
+    drill.await_commit()
+
+
+def held_for_member(drill: Drill) -> None:
+    """The rollback would remove a member, so only the operator can end the change."""
+    hold_past_deadline(drill)
+    drill.operator.run("status").await_output("corosync-edit confirm")
+    mend_and_await_links(drill)
+    time.sleep(SECONDS_OF_HOLD + SECONDS_OF_GRACE)
+    drill.require_hold_everywhere()
+    drill.operator.run("confirm").await_exit(0)
+    drill.await_commit()
 
 
 def held_keep(drill: Drill) -> None:
@@ -130,24 +226,17 @@ def open_job(drill: Drill) -> None:
 
 
 def one_quorum(drill: Drill) -> None:
-    """The other side is quorate with the old file, so uno may have to give up its quorum."""
-    drill.change(DEADLINE)
-    drill.excuse(Excuse(inquorate=frozenset(drill.survivors)))
-    drill.strike()
-    drill.pass_deadline()
+    """The other side would be quorate with the old file, so both sides keep the new one."""
+    hold_past_deadline(drill)
+    drill.require_hold_everywhere()
     mend_and_await_rollback(drill)
 
 
 def split_brain(drill: Drill) -> None:
-    """Both sides are quorate with the new file, and the rollback must end that."""
-    drill.change(DEADLINE)
-    drill.excuse(Excuse(inquorate=frozenset(drill.survivors)))
-    until_deadline = drill.timeline.expect(Excuse(allows_split_brain=True))
-    drill.strike()
-    drill.pass_deadline()
-    until_deadline.end()
-    if all(drill.cluster.partition(node).is_quorate for node in drill.cluster.running):
-        raise Fault("both sides are still quorate after the deadline")
+    """Both sides are quorate with the new file, as they would be after "confirm"."""
+    drill.excuse(Excuse(allows_split_brain=True))
+    hold_past_deadline(drill)
+    drill.require_hold_everywhere()
     mend_and_await_rollback(drill)
 
 
@@ -189,6 +278,18 @@ def quorum_lost(drill: Drill) -> None:
     mend_and_await_rollback(drill)
 
 
+def reunited(drill: Drill) -> None:
+    """All nodes are alone, and only the old network can bring them together."""
+    # On Proxmox VE the guards don't wait for the deadline.
+    drill.change(LONG_DEADLINE if drill.cluster.stack == PMXCFS else DEADLINE)
+    drill.excuse_isolation()
+    drill.strike()
+    drill.cluster.await_version(drill.operator.change.last_version + 1, drill.cluster.running)
+    drill.await_return()
+    drill.judge.await_original_files()
+    mend_and_await_rollback(drill)
+
+
 def slow_disk(drill: Drill) -> None:
     """The guards roll back because a member is lost, and dos writes its rollback file late."""
     version = drill.operator.change.last_version + 1
@@ -209,6 +310,16 @@ def hold_past_deadline(drill: Drill) -> None:
     drill.strike()
     drill.pass_deadline()
     drill.require_change()
+
+
+def fence_and_pass_deadline(drill: Drill) -> None:
+    drill.operator.note("dos is reset")
+    CRASH_OF_DOS.strike(drill.cluster)
+    CRASH_OF_DOS.mend(drill.cluster)
+    if drill.cluster.stack == PACEMAKER:
+        drill.cluster.on("dos", "systemctl", "start", "pacemaker")
+    drill.pass_deadline()
+    drill.require_hold_everywhere()
 
 
 def refuse_rollback(drill: Drill) -> str:
@@ -259,7 +370,7 @@ def force_confirmation(drill: Drill) -> None:
 def mend_and_await_commit(drill: Drill) -> None:
     drill.mend()
     if isinstance(drill.failure, Split):
-        # That side has rolled back, and needs the members' file. It joins before that if it can.
+        # If that side has rolled back, it needs the members' file. It joins before that if it can.
         time.sleep(SECONDS_TO_REJOIN)
         drill.operator.run("doctor --fix --yes").await_exit(0)
     drill.await_return()

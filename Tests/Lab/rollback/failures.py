@@ -71,6 +71,33 @@ class PulledCables(NetworkFailure):
             cluster.lab("mend", node, str(self.network))
 
 
+class DownedInterface(NetworkFailure):
+    """The node keeps its address, and its default route takes over."""
+
+    def _set(self, cluster: Cluster, state: str) -> None:
+        for node in self.nodes(cluster):
+            cluster.on(node, "ip", "link", "set", f"net{self.network}", state)
+
+    def strike(self, cluster: Cluster) -> None:
+        self._set(cluster, "down")
+
+    def mend(self, cluster: Cluster) -> None:
+        self._set(cluster, "up")
+
+
+class RemovedAddresses(NetworkFailure):
+    def _change(self, cluster: Cluster, verb: str) -> None:
+        for node in self.nodes(cluster):
+            address = f"10.10.{self.network}.{nodeid(node)}/24"
+            cluster.on(node, "ip", "address", verb, address, "dev", f"net{self.network}")
+
+    def strike(self, cluster: Cluster) -> None:
+        self._change(cluster, "delete")
+
+    def mend(self, cluster: Cluster) -> None:
+        self._change(cluster, "add")
+
+
 class IsolatedSwitch(NetworkFailure):
     """The node keeps its carrier, but ARP gets no answer."""
 
@@ -117,6 +144,10 @@ LOCK_OUT = LockOut("no-ssh")
 OLD_LINK = DroppedPackets("old-link", network=0)
 OLD_CABLES = PulledCables("old-cables", network=0)
 OLD_CABLE_OF_DOS = PulledCables("old-cable", network=0, node="dos")
+OLD_CABLE_OF_TRES = PulledCables("old-cable-tres", network=0, node="tres")
+OLD_INTERFACE_OF_TRES = DownedInterface("old-interface", network=0, node="tres")
+OLD_ADDRESSES = RemovedAddresses("old-addresses", network=0)
+NEW_CABLES = PulledCables("new-cables", network=1)
 OLD_SWITCH_OF_DOS = IsolatedSwitch("old-switch", network=0, node="dos")
 OTHER_CABLE_OF_DOS = PulledCables("other-cable", network=1, node="dos")
 CRASH_OF_DOS = Crash("dos")

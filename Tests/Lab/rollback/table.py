@@ -69,6 +69,21 @@ def rows_of_endings() -> list[Row]:
     ]
 
 
+def rows_of_second_events() -> list[Row]:
+    split = failures.SPLIT_OF_DOS
+    return [
+        FailureRow(PACEMAKER, changes.NODE_JOIN, split, after.job_fenced),
+        FailureRow(PACEMAKER, changes.NODE_ADD_TO_TWO_NODE, split, after.held_fenced),
+        FailureRow(PACEMAKER, changes.DEVICE_ADD, split, after.held_fenced),
+        FailureRow(PMXCFS, LINK_ADD, failures.OLD_CABLE_OF_TRES, after.held_reboot),
+        FailureRow(PMXCFS, LINK_MOVE, failures.OLD_ADDRESSES, after.held_reboot),
+        FailureRow(PMXCFS, LINK_ADD, failures.OLD_CABLES, after.held_outage),
+        FailureRow(PMXCFS, LINK_MOVE, failures.OLD_ADDRESSES, after.held_outage),
+        FailureRow(PMXCFS, changes.DEVICE_ADD, failures.CRASH_OF_DOS, after.held_qnetd_restart),
+        FailureRow(PMXCFS, changes.LINK_ADD_OF_THREE, failures.OLD_CABLES, after.held_rescue),
+    ]
+
+
 def rows_of_dead_links() -> list[Row]:
     move_of_two = changes.LINK_MOVE_OF_TWO
     return [
@@ -83,6 +98,7 @@ def rows_of_dead_links() -> list[Row]:
         FailureRow(PACEMAKER, move_of_two, failures.OTHER_CABLE_OF_DOS, after.ctrl_c_rollback),
         FailureRow(PACEMAKER, LINK_ADD, failures.OLD_LINK, after.refused_rollback),
         FailureRow(PLAIN, LINK_ADD, failures.OLD_LINK, after.refused_rollback),
+        FailureRow(PMXCFS, LINK_MOVE, failures.OLD_INTERFACE_OF_TRES, after.held_accept),
         FailureRow(PMXCFS, LINK_ADD, failures.OLD_CABLE_OF_DOS, after.refused_force),
         FailureRow(PMXCFS, LINK_ADD, failures.OLD_LINK, after.unverified),
     ]
@@ -91,6 +107,7 @@ def rows_of_dead_links() -> list[Row]:
 def rows_of_dead_nodes() -> list[Row]:
     dos, tres = failures.CRASH_OF_DOS, failures.CRASH_OF_TRES
     return [
+        FailureRow(PMXCFS, LINK_ADD, tres, after.held_mend),
         FailureRow(PMXCFS, changes.EXTRA_VOTE, dos, after.held_mend),
         FailureRow(PACEMAKER, changes.DEVICE_ADD, dos, after.held_mend),
         FailureRow(PACEMAKER, changes.TWO_NODE, dos, after.held_keep),
@@ -114,7 +131,7 @@ def rows_of_splits() -> list[Row]:
         FailureRow(PMXCFS, changes.EXTRA_VOTE, dos, after.held_keep),
         FailureRow(PLAIN, CIPHER, tres, after.keep),
         FailureRow(PMXCFS, changes.DEVICE_ADD, dos, after.held_mend),
-        FailureRow(PLAIN, changes.NODE_ADD, dos, after.held_mend),
+        FailureRow(PLAIN, changes.NODE_ADD, dos, after.held_for_member),
         FailureRow(PMXCFS, changes.FOURTH_NODE_REMOVE, tres, after.held_mend),
         FailureRow(PMXCFS, changes.MAJORITY, failures.SPLIT_OF_TWO, after.one_quorum),
         FailureRow(PLAIN, changes.LMS_DEVICE_ADD, failures.SPLIT_OF_TWO, after.one_quorum),
@@ -125,12 +142,15 @@ def rows_of_splits() -> list[Row]:
 
 
 def rows_of_protection() -> list[Row]:
-    """Returns the rows whose rollback does no harm, and so must not be held."""
+    """Returns the rows in which the deadline must protect the operator, and its one exception."""
     tres = failures.CRASH_OF_TRES
     return [
         FailureRow(PMXCFS, LINK_ADD, failures.LOCK_OUT, after.deadline),
+        FailureRow(PLAIN, changes.NODE_ADD, failures.LOCK_OUT, after.held_for_member),
         FailureRow(PMXCFS, LINK_MOVE, failures.NOTHING, after.deadline),
-        FailureRow(PMXCFS, LINK_ADD, tres, after.deadline),
+        FailureRow(PLAIN, LINK_MOVE, failures.NEW_CABLES, after.reunited),
+        FailureRow(PMXCFS, LINK_MOVE, failures.NEW_CABLES, after.reunited),
+        FailureRow(PLAIN, changes.FOURTH_NODE_ADD, tres, after.quorum_lost),
         FailureRow(PMXCFS, changes.NEEDED_VOTE, tres, after.quorum_lost),
         FailureRow(PACEMAKER, changes.NEEDED_VOTE, tres, after.quorum_lost),
         FailureRow(PMXCFS, changes.DEVICE_REMOVE, failures.NOTHING, after.deadline),
@@ -141,6 +161,7 @@ def rows_of_protection() -> list[Row]:
 def all_rows() -> list[Row]:
     # The long rows come first, so that all labs are busy until the end.
     return [
+        *rows_of_second_events(),
         *rows_of_dead_links(),
         *rows_of_dead_nodes(),
         *rows_of_splits(),

@@ -35,6 +35,11 @@ import Testing
     }
   }
 
+  /// Nobody learns that all have loaded `two_node`, and the outage costs the old file's quorum too.
+  @Test(.verySlow) func `a switch may fail while a removal is being reloaded`() throws {
+    _ = try follow(CommandInOutage(seed: 4_108_325_667))
+  }
+
   @Test func `a move to a dead network is rolled back without --force`() throws {
     let trouble = try trouble(.moveLink, Self.deadNewNetwork, afterWrite: 3)
     let world = World(seed: trouble.seed, nodes: 3, content: [], tellsStory: false)

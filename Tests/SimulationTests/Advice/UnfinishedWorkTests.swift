@@ -60,7 +60,7 @@ import Testing
       for command in Self.readers + ["set totem.token 6000"] {
         let reply = cluster.typeAtOnce(command)
         #expect(reply.output.contains("to keep the change: corosync-edit \(confirm)\n"), "\(reply)")
-        #expect(reply.output.contains("once the fault is fixed, the change is"), "\(reply)")
+        #expect(reply.output.contains("a minute after that is over, the change is"), "\(reply)")
         #expect(!reply.output.contains(/corosync-edit (rollback|recover)/), "\(reply)")
       }
       for command in Self.readers {
@@ -71,6 +71,23 @@ import Testing
       let confirmed = cluster.type(confirm)
       #expect(confirmed.status == 0, "\(confirmed)")
       #expect(!cluster.type("status").output.contains("held"))
+    }
+  }
+
+  /// The new link has nothing to do with the loss of node2, so it stays although quorum is gone.
+  @Test func `the survivor of a pair is led out of a hold`() {
+    Cluster.run(machines: 2) { cluster in
+      let add = "link add 1 --network 10.0.\(Networks.new).0/24 --confirm-within 60s"
+      #expect(cluster.type(add).status == 0)
+      cluster.world.state.withLock { $0.losePower(1) }
+      cluster.pause(seconds: 120)
+      for command in ["status", "confirm"] {
+        let reply = cluster.typeAtOnce(command)
+        #expect(reply.output.contains(": corosync-edit doctor\n"), "\(reply)")
+      }
+      let doctor = cluster.typeAtOnce("doctor")
+      #expect(doctor.output.contains("it would not bring back node2"), "\(doctor)")
+      #expect(doctor.output.contains("corosync-edit quorum expected 1"), "\(doctor)")
     }
   }
 

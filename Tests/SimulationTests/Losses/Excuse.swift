@@ -16,9 +16,12 @@ enum Excuse: String, CaseIterable {
 
   // The limits of holding a harmful rollback.
   case lateFailure = "something failed in the last seconds before the rollback"
+
+  // These hold only for a change that is not verified.
   case failureBeforeLoad = "a node failed before it had loaded the new file"
+  case lossWithoutChange = "quorum would have been lost without the change too"
   case begunWithoutQuorum = "a node without quorum began the rollback"
   case isolatedBoot = "a booting node reached nobody"
-  case splitBrain = "the absent nodes could be quorate"
+  case splitBrain = "the absent nodes could gain quorum by their own rollback"
   case addedNode = "the rollback removed a node that the change had added"
 }

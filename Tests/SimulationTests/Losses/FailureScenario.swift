@@ -11,6 +11,7 @@ struct FailureScenario: Sendable {
     case change = "failure in a change"
     case series = "failure in a series"
     case job = "failure in a job"
+    case twoEvents = "failure and a second event"
 
     /// The work that is most often harmful to roll back is listed twice.
     fileprivate var works: [Work] {
@@ -22,6 +23,7 @@ struct FailureScenario: Sendable {
         ]
       case .series: [.moveLink, .moveLink, .moveLink, .addTwoVotes]
       case .job: [.setUpDevice, .setUpDevice, .joinNode, .joinNode, .leaveNode]
+      case .twoEvents: Kind.change.works + Kind.series.works + [.addNode]
       }
     }
   }
@@ -42,6 +44,16 @@ struct FailureScenario: Sendable {
     /// The victim runs on, but no other daemon hears it.
     case split(keepsSSH: Bool)
     case deviceHost
+  }
+
+  /// Something that happens while the failure lasts, and is soon over.
+  enum SecondEvent: Equatable {
+    case reboot(node: Int)
+
+    /// A quorate partition resets all nodes outside of it.
+    case fencing
+    case outage(network: Int)
+    case restartOfDeviceHost
   }
 
   enum Moment: Equatable {
@@ -78,6 +90,15 @@ struct FailureScenario: Sendable {
   /// The seconds until the failure is repaired.
   var duration = 200
 
+  var secondEvent: SecondEvent?
+
+  /// The seconds from the failure to the ``secondEvent``, and those for which that lasts.
+  var secondDelay = 20
+  var secondDuration = 12
+
+  /// True if the user confirms the change before anything fails.
+  var isKept = false
+
   /// True if the change is made with `--confirm-within`.
   var needsConfirmation: Bool {
     if case .whileWaiting = moment { true } else { false }
@@ -92,6 +113,7 @@ extension FailureScenario: CustomStringConvertible {
     ]
     return "\(work) of \(machines) machines\(features.joined()); \(failure) fails for node "
       + "\(victim + 1) \(moment), for \(duration) s; reaction: \(reaction)"
+      + (secondEvent.map { "; after \(secondDelay) s: \($0) for \(secondDuration) s" } ?? "")
   }
 }
 
@@ -102,7 +124,6 @@ extension FailureScenario {
     var random = SplitMix64(seed: seed)
     let work = random.pick(kind.works)
     self.init(work: work, machines: random.pick(work.sizes), failure: .power)
-    let changesLinks = work == .addLink || work == .moveLink
     let changesNodes = formerMembers != laterMembers
     hasSecondLink = changesLinks && random.chance(35)
     hasTwoNode =
@@ -117,10 +138,12 @@ extension FailureScenario {
       let networks = [0, 0, Networks.new] + (hasSecondLink ? [1, 1] : [])
       failures += networks.flatMap { [.network($0), .nic(network: $0)] }
     }
-    if [.addDevice, .removeDevice, .setUpDevice].contains(work) { failures.append(.deviceHost) }
+    if changesDevice { failures.append(.deviceHost) }
     failure = random.pick(failures)
     duration = random.pick([30, 100, 200, 200])
-    if kind == .job || random.chance(30) {
+    if kind == .twoEvents {
+      drawSecondEvent(&random)
+    } else if kind == .job || random.chance(30) {
       let delay = random.pick([0, .milliseconds(100), .milliseconds(700), .seconds(2), .seconds(4)])
       moment = .afterLoad(count: work == .moveLink ? random.number(1...4) : 1, delay: delay)
       reaction = random.pick([.nothing, .nothing, .killsCommand, .interruptsCommand])
@@ -129,6 +152,21 @@ extension FailureScenario {
       moment = .whileWaiting(delay: .seconds(random.number(0...random.pick([10, 10, 55]))))
       reaction = random.pick(Reaction.allCases + [.nothing])
     }
+  }
+
+  private mutating func drawSecondEvent(_ random: inout SplitMix64) {
+    moment = .whileWaiting(delay: .seconds(random.number(0...10)))
+    duration = 300
+    var events: [SecondEvent] = [
+      .reboot(node: victim), .reboot(node: random.pick(Array(laterMembers))), .fencing,
+      .outage(network: changesLinks ? random.pick(Networks.all) : 0),
+    ]
+    if changesLinks { events.append(.outage(network: Networks.new)) }
+    if changesDevice { events += [.restartOfDeviceHost, .restartOfDeviceHost] }
+    secondEvent = random.pick(events)
+    // The event comes before the deadline, or lasts beyond it, or comes during a hold.
+    secondDelay = random.pick([15, 30, 35, 80])
+    secondDuration = random.pick([12, 12, 40])
   }
 }
 
@@ -148,6 +186,9 @@ extension FailureScenario.Work {
 // MARK: The cluster and the change
 
 extension FailureScenario {
+  var changesLinks: Bool { work == .addLink || work == .moveLink }
+  var changesDevice: Bool { [.addDevice, .removeDevice, .setUpDevice].contains(work) }
+
   var formerMembers: Range<Int> { 0..<machines - ([.addNode, .joinNode].contains(work) ? 1 : 0) }
   var laterMembers: Range<Int> {
     0..<machines - ([.removeNode, .leaveNode].contains(work) ? 1 : 0)

@@ -21,37 +21,55 @@ extension FailureSimulation {
     return corosync.isRunning && corosync.loaded.map(scenario.isMade) == true
   }
 
-  /// Long after its deadline, an unconfirmed change runs only where its rollback would do harm.
+  /// True if a node that the change has added is a member.
+  var hasAddedMember: Bool {
+    !state.nodes[desk].corosync.members.isSubset(of: scenario.formerMembers)
+  }
+
+  /// Long after its deadline, an unconfirmed change runs only where its rollback is not due.
   func checkDuringFailure() {
     let state = state
     course.withLock { $0.duringFailure = state }
-    guard scenario.needsConfirmation, !isConfirmed, scenario.duration >= 200,
-      let former = state.load(scenario.formerFile)
-    else { return }
-    var rolledBack = state
-    for node in lastingMembers where state.nodes[node].corosync.isRunning {
-      rolledBack = rolledBack.running(former, inPartitionOf: node)
-    }
-    require(
-      state.quoratePartitions.count < 2 || rolledBack.quoratePartitions.count != 1,
-      else: "a held change keeps two partitions quorate")
-    // A step on the way back may do harm that the former file does not.
-    guard scenario.work != .moveLink, scenario.work != .addTwoVotes else { return }
+    guard scenario.needsConfirmation, !isConfirmed, scenario.duration >= 200 else { return }
     for node in lastingMembers where runsChange(node, in: state) {
-      let members = rolledBack.nodes[node].corosync.members
-      let keepsLinks = members.allSatisfy { first in
-        members.allSatisfy { rolledBack.hearEachOther(first, $0) }
-      }
-      let isHarmful = state.hasQuorum(node) && !(rolledBack.hasQuorum(node) && keepsLinks)
-      require(isHarmful, else: "node \(node + 1) holds a rollback that would do no harm")
+      require(
+        DueRollback(of: scenario, on: node, in: state)?.isDue != true,
+        else: "node \(node + 1) holds a rollback that is safe and has a purpose")
     }
   }
 
-  /// Once all works again, an unconfirmed change ends without any help.
+  /// Returns what the automatic rollback of a run with two events has cost.
+  ///
+  /// The measure is the same run with a change that the user has confirmed, at the end of the failure.
+  func lossesAgainstKeptChange(seed: UInt64, results: KnownResults) -> [String] {
+    let course = course.withLock { $0 }
+    guard scenario.secondEvent != nil, scenario.needsConfirmation,
+      let rolledBack = course.duringFailure,
+      rolledBack.hasRolledBack
+    else { return [] }
+    var twin = scenario
+    twin.isKept = true
+    if !course.hadSecondEvent { twin.secondEvent = nil }
+    let keptCourse = Self.run(twin, seed: seed, results: results).course
+    guard keptCourse.confirmStatus == 0, let kept = keptCourse.duringFailure else {
+      return ["the change can't be confirmed before the failure"]
+    }
+    let checks = [
+      (rolledBack.mostMembers < kept.mostMembers, "fewer members"),
+      (rolledBack.mostQuorateMembers < kept.mostQuorateMembers, "less quorum"),
+      (
+        rolledBack.quoratePartitions.count > max(1, kept.quoratePartitions.count),
+        "more quorate partitions"
+      ),
+    ]
+    return checks.filter(\.0).map { "the rollback leaves \($1) than the kept change" }
+  }
+
+  /// Once all works again, an unconfirmed change ends without any help, unless it has added a member.
   func checkAfterRepair() {
     let state = state
     course.withLock { $0.afterRepair = state }
-    guard scenario.needsConfirmation, !isConfirmed else { return }
+    guard scenario.needsConfirmation, !isConfirmed, !hasAddedMember else { return }
     for node in lastingMembers where state.hasQuorum(node) {
       require(!runsChange(node, in: state), else: "node \(node + 1) keeps the unconfirmed change")
     }
@@ -96,4 +114,14 @@ extension FailureSimulation {
       return files.allSatisfy { $0 == file } ? nil : "node \(number + 1) has or runs another file"
     }
   }
+}
+
+extension World.State {
+  var hasRolledBack: Bool { losses.writes.contains(where: \.isRollback) }
+
+  fileprivate var mostMembers: Int {
+    nodes.indices.filter(runsCluster).map { nodes[$0].corosync.members.count }.max() ?? 0
+  }
+
+  fileprivate var mostQuorateMembers: Int { quoratePartitions.map(\.count).max() ?? 0 }
 }

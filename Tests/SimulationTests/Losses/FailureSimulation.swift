@@ -17,6 +17,9 @@ final class FailureSimulation: Sendable {
     /// The machines just before the failure was repaired; nil if the change ended before it began.
     var duringFailure: World.State?
 
+    /// False if a rollback had begun before the second event, which is then left out.
+    var hadSecondEvent = false
+
     /// The machines some minutes after that repair, before the user has cleaned up.
     var afterRepair: World.State?
 
@@ -53,6 +56,7 @@ final class FailureSimulation: Sendable {
     }
     let course = run.course.withLock { $0 }
     var result = Simulation.Result(failures: course.failures)
+    result.failures += run.lossesAgainstKeptChange(seed: seed, results: results)
     result.addCourse(of: world)
     if !result.failures.isEmpty { result.failures.append("\(scenario)") }
     return (result, course)
@@ -69,9 +73,11 @@ final class FailureSimulation: Sendable {
     if awaitMoment(of: command) {
       let repairTime = world.now + .seconds(scenario.duration)
       world.state.withLock { strike(&$0) }
+      playSecondEvent()
       react(to: command)
       world.wait(director, for: .time(repairTime))
       checkDuringFailure()
+      if scenario.isKept { return }
       world.state.withLock { repair(&$0) }
       if scenario.reaction == .confirmsAfterRepair {
         pause(seconds: 20)
@@ -81,6 +87,8 @@ final class FailureSimulation: Sendable {
     simulation.wait(director, most: .seconds(600))
     pause(seconds: 20)
     checkAfterRepair()
+    // No guard removes a member, so this is left to the user.
+    if scenario.job == nil, hasAddedMember, state.nodes[desk].hasOpenChange { confirm() }
     cleanUp()
     checkEnd()
   }
@@ -169,7 +177,9 @@ extension FailureSimulation {
         return false
       }
       prepareTrial()
-      world.wait(director, for: .time(world.now + .seconds(5) + delay))
+      pause(seconds: 5)
+      if scenario.isKept { confirm() }
+      world.wait(director, for: .time(world.now + delay))
     }
     return true
   }
@@ -222,6 +232,15 @@ extension FailureSimulation {
     }
     state.observeLosses()
     state.noteChange()
+  }
+
+  /// Lets the second event of the scenario begin and end, unless a rollback comes first.
+  private func playSecondEvent() {
+    guard let event = scenario.secondEvent else { return }
+    pause(seconds: scenario.secondDelay)
+    if state.hasRolledBack { return }
+    course.withLock { $0.hadSecondEvent = true }
+    world.state.withLock { $0.begin(event, for: .seconds(scenario.secondDuration)) }
   }
 
   private func repair(_ state: inout World.State) {
@@ -285,6 +304,38 @@ extension FailureSimulation {
   @discardableResult
   private func type(_ arguments: String, on node: Int) -> Int32? {
     world.type(TypedCommand("corosync-edit \(arguments)", on: Site.name(of: node))).status
+  }
+}
+
+extension World.State {
+  fileprivate mutating func begin(_ event: FailureScenario.SecondEvent, for length: Time) {
+    tell("SECOND EVENT: \(event)")
+    switch event {
+    case .reboot(let node): reset([node], for: length)
+    case .fencing:
+      guard let survivors = quoratePartitions.first else { break }
+      reset(nodes.indices.filter { runsCluster($0) && !survivors.contains($0) }, for: length)
+    case .outage(let network):
+      // It differs from a failure of the same network, which must outlast it.
+      let outage = Networks.Outage(network: network, isRandom: false)
+      begin(outage)
+      schedule(.endOfOutage(outage), after: length)
+    case .restartOfDeviceHost:
+      guard site?.isDeviceHostDown == false else { break }
+      site?.isDeviceHostDown = true
+      site?.deviceChoice = []
+      schedule(.startOfDeviceHost, after: length)
+    }
+    observeLosses()
+    noteChange()
+  }
+
+  private mutating func reset(_ machines: [Int], for length: Time) {
+    for node in machines where nodes[node].isUp {
+      losses.disturbances += 1
+      losePower(node)
+      schedule(.mend(.powerLoss, node: node), after: length)
+    }
   }
 }
 

@@ -17,6 +17,12 @@ struct FileWrite {
   /// True if the file has settings that the node has run before its current ones.
   let isRollback: Bool
 
+  /// True if the node had a deadline on record, as it has for a verified change that waits.
+  let isOfVerifiedChange: Bool
+
+  /// True if the node's daemon has not heard from all nodes that they have loaded the change.
+  let precedesKnownLoad: Bool
+
   /// The time of the check that has preceded the file; nil if nobody has checked it anew.
   let check: Time?
 
@@ -24,6 +30,8 @@ struct FileWrite {
   let decision: Time
 
   /// The reason why a rollback by this node at that time could not be held; nil if there is none.
+  ///
+  /// There is none for a change that the node knows to be verified.
   let limit: Excuse?
   let isForced: Bool
 }
@@ -39,15 +47,18 @@ extension World.State {
   mutating func recordWrite(of bytes: [UInt8], on node: Int) {
     observeLosses()
     let isRollback = isFormerContent(bytes, of: node)
+    let isVerified = !deadlines(on: node).isEmpty
     // A rollback that a failure has prompted by itself can't have come too late for that failure.
     let isPrompted = isRollback && (losses.disturbances > 1 || hasDeadlinePassed(on: node))
     let margin = isPrompted ? Self.lastSeconds : Self.timeToWrite
     losses.writes.append(
       FileWrite(
         node: node, bytes: bytes, time: now, members: nodes[node].corosync.members,
-        isRollback: isRollback, check: check(of: bytes),
+        isRollback: isRollback, isOfVerifiedChange: isVerified,
+        precedesKnownLoad: !isVerified && !isKnownToBeLoaded(on: node), check: check(of: bytes),
         decision: losses.decisionTime(ofActionAt: now, margin: margin),
-        limit: isRollback ? limitOfHolding(bytes, on: node) : nil, isForced: isLossForced))
+        limit: isRollback && !isVerified ? limitOfHolding(bytes, on: node) : nil,
+        isForced: isLossForced))
   }
 
   /// Returns the excuse for loading a file that costs a link or quorum; nil if there is none.
@@ -76,11 +87,23 @@ extension World.State {
   }
 
   private func hasDeadlinePassed(on node: Int) -> Bool {
+    deadlines(on: node).contains { $0 <= time(on: node) }
+  }
+
+  /// The deadlines that a node has on record; empty until it knows that the change is verified.
+  private func deadlines(on node: Int) -> [UTCTime] {
     let entries = (try? nodes[node].journal.list().openEntries) ?? []
-    // The deadline is 0 until the user is asked.
-    return entries.compactMap(\.deadline).contains {
-      $0.secondsSince1970 > 0 && $0 <= time(on: node)
-    }
+    return entries.compactMap(\.deadline).filter { $0.secondsSince1970 > 0 }
+  }
+
+  /// The nodes that were members when the file that a node runs was written.
+  private func participants(seenBy node: Int) -> Set<Int> {
+    losses.writes.first { $0.bytes == nodes[node].corosync.loaded?.bytes }?.members ?? []
+  }
+
+  private func isKnownToBeLoaded(on node: Int) -> Bool {
+    let corosync = nodes[node].corosync
+    return participants(seenBy: node).allSatisfy { corosync.versions[$0] == corosync.version }
   }
 
   private func limitOfHolding(_ bytes: [UInt8], on node: Int) -> Excuse? {
@@ -94,15 +117,17 @@ extension World.State {
     if corosync.members.contains(where: { nodes[$0].corosync.loaded?.bytes != current }) {
       return .refusedOrLate
     }
-    let takingPart = losses.writes.first { $0.bytes == current }?.members ?? []
-    let hasMissedLoad = takingPart.subtracting(corosync.members).contains { other in
+    let hasMissedLoad = participants(seenBy: node).subtracting(corosync.members).contains { other in
       !nodes[other].contentsRun.contains { $0.bytes == current }
     }
     if hasMissedLoad { return .failureBeforeLoad }
     // A node that the change has removed was stopped for that.
     let listed = Set(corosync.loaded?.votes.keys.sorted() ?? [])
     let absent = listed.subtracting(corosync.members.map(place))
-    return load(bytes, on: node)?.givesQuorum(to: absent) == true ? .splitBrain : nil
+    let gainsQuorum =
+      load(bytes, on: node)?.givesQuorum(to: absent) == true
+      && corosync.loaded?.givesQuorum(to: absent, withDevice: !hasVotingDevice(node)) == false
+    return gainsQuorum ? .splitBrain : nil
   }
 }
 
@@ -113,11 +138,12 @@ extension Loaded {
     return map
   }
 
-  /// True if some nodes would be quorate with this file, and the votes of the device.
-  fileprivate func givesQuorum(to nodes: Set<Int>) -> Bool {
+  /// True if some nodes would be quorate with this file.
+  func givesQuorum(to nodes: Set<Int>, withDevice hasDevice: Bool = true) -> Bool {
     let others = votes.filter { nodes.contains($0.key) }
     if others.isEmpty { return false }
     return hasTwoNode
-      || 2 * others.values.reduce(deviceVotes, +) > votes.values.reduce(deviceVotes, +)
+      || 2 * others.values.reduce(hasDevice ? deviceVotes : 0, +)
+        > votes.values.reduce(deviceVotes, +)
   }
 }

@@ -77,7 +77,58 @@ import Testing
     #expect(course.duringFailure?.hasQuorum(0) == true)
   }
 
+  // MARK: A second event follows
+
+  @Test func aFencedNodeGetsNoQuorumFromTwoNode() {
+    let scenario = FailureScenario(
+      work: .addNode, machines: 3, failure: .split(keepsSSH: false), hasTwoNode: true,
+      secondEvent: .fencing)
+    let course = run(scenario, excusing: [.noLink, .failedMachine])
+    #expect(course.duringFailure?.quoratePartitions == [[0, 2]])
+    #expect(course.afterRepair?.quoratePartitions == [[0, 1, 2]])
+  }
+
+  @Test func aHoldOutlastsTheRebootOfItsNode() {
+    let scenario = FailureScenario(
+      work: .addLink, machines: 3, failure: .nic(network: 0), victim: 2, isOnPmxcfs: true,
+      secondEvent: .reboot(node: 2))
+    let course = run(scenario, excusing: [.failedMachine])
+    #expect(course.duringFailure?.quoratePartitions == [[0, 1, 2]])
+  }
+
+  @Test func aHoldOutlastsAShortLossOfTheOnlyNetwork() {
+    let scenario = FailureScenario(
+      work: .addLink, machines: 3, failure: .network(0), isOnPmxcfs: true,
+      secondEvent: .outage(network: Networks.new))
+    #expect(run(scenario, excusing: [.noLink]).duringFailure?.quoratePartitions == [[0, 1, 2]])
+  }
+
+  @Test func aHoldOutlastsARestartOfTheDeviceHost() {
+    let scenario = FailureScenario(
+      work: .addDevice, machines: 2, failure: .power, isOnPmxcfs: true,
+      secondEvent: .restartOfDeviceHost)
+    #expect(keeps(scenario, in: run(scenario, excusing: [.failedMachine]).duringFailure))
+  }
+
+  /// The peer may have quorum by now, which `wait_for_all` would have made this node wait for.
+  @Test func aNodeThatBootsAloneLoadsNoTwoNode() {
+    let scenario = FailureScenario(
+      work: .addNode, machines: 3, failure: .split(keepsSSH: false),
+      moment: .afterLoad(count: 1, delay: 0), hasTwoNode: true, secondEvent: .reboot(node: 1),
+      secondDelay: 0)
+    let (_, course) = FailureSimulation.run(scenario, seed: 1)
+    #expect(course.hadSecondEvent)
+    #expect(course.duringFailure?.hasQuorum(1) == false)
+  }
+
   // MARK: The rollback goes on
+
+  @Test(arguments: [false, true])
+  func aMoveIsRolledBackIfOnlyItsNewNetworkFails(isOnPmxcfs: Bool) {
+    let scenario = FailureScenario(
+      work: .moveLink, machines: 3, failure: .network(Networks.new), isOnPmxcfs: isOnPmxcfs)
+    #expect(run(scenario, excusing: [.noLink]).duringFailure?.quoratePartitions == [[0, 1, 2]])
+  }
 
   @Test func theRollbackOfARemovedDeviceStartsItAgain() {
     // The unused network fails, so nothing happens to the cluster.

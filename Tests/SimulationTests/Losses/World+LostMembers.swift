@@ -44,7 +44,7 @@ extension World.State {
     let removed = reload.unlisted.intersection(pair)
     if !removed.isEmpty {
       if removed.isSubset(of: reload.announcedRemovals) { return .announced }
-      return reload.write?.isRollback == true ? .addedNode : nil
+      return reload.write.flatMap { $0.isRollback && !$0.isOfVerifiedChange ? .addedNode : nil }
     }
     let lines = reload.loaded.values.compactMap { load($0.file)?.lines }
     if let harm, lines.contains(where: { $0.contains(harm.line) }) { return .harmfulContent }

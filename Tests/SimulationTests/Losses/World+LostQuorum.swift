@@ -7,14 +7,21 @@ extension World.State {
     guard hasQuorum(sender), let file = reload.file, !reload.isForeign || reload.files == .equal,
       !running(file, inPartitionOf: sender).hasQuorum(sender)
     else { return false }
-    // Both halves of such a cluster are quorate, and nothing but the rollback ends that.
-    let mayEndTwoHalves =
-      nodes[sender].pmxcfs != nil && nodes[sender].corosync.loaded?.hasTwoNode == true
-      && reload.write?.isRollback == true
+    let isEarlyRollback = reload.write.map { $0.isRollback && $0.precedesKnownLoad } ?? false
+    let isLostAnyway = isEarlyRollback && !wouldHaveQuorum(sender, ifStillRunning: file)
     record(
-      mayEndTwoHalves ? .splitBrain : excuseForWriting(reload),
+      excuseForWriting(reload) ?? (isLostAnyway ? .lossWithoutChange : nil),
       "a reload takes quorum from node \(sender + 1)")
     return true
+  }
+
+  /// True if a node would have quorum had the file never changed, and no daemon been stopped for that.
+  private func wouldHaveQuorum(_ node: Int, ifStillRunning file: Loaded) -> Bool {
+    var state = running(file, inPartitionOf: node)
+    let stopped = nodes.indices.filter { wasStoppedOnPurpose($0) && !nodes[$0].corosync.isRunning }
+    for other in stopped { state.nodes[other].corosync.isRunning = true }
+    let members = nodes[node].corosync.members
+    return file.givesQuorum(to: members.union(stopped.filter { state.hearEachOther(node, $0) }))
   }
 
   /// Judges a quorum that a daemon has lost since the last look.

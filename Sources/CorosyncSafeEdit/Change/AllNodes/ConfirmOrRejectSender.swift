@@ -144,7 +144,7 @@ struct ConfirmOrRejectSender: ReadsLocalNode {
 
   // The clauses that end a refusal, and say what becomes of the change.
   static let stillWaits = "the change is rolled back at its deadline unless you confirm it"
-  static let isHeld = "the rollback of the change is held, because it would do harm now"
+  static let isHeld = "the rollback of the change is held"
   static let isUndone = "all nodes are rolling the change back"
   static var isSettled: String {
     "the nodes complete or roll back the change automatically; to check the result: "
@@ -161,7 +161,7 @@ extension UserDecision {
     let hazards: [Hazard.ID] = [
       .quorumLost, .lastLinkRemoved, .lastLinkOfNodeRemoved, .memberRemoved,
     ]
-    return Set(hazards.map(\.rawValue))
+    return Set(hazards.map(\.rawValue) + [ExpectedVotesPreflight.otherPartition])
   }
 }
 

@@ -23,8 +23,12 @@ struct ForcedConfirmation: ReadsLocalNode {
     return [Objection(forcedBy: Preflight.Check.members, risk, advice: "")] + objections
   }
 
-  /// The command that keeps the change, with its condition; nil if none would be accepted.
-  var advice: String? { neededOverrides.map { WayOut(confirmingDespite: $0).clause } }
+  /// The command that keeps the change, with its condition, or else the one that leads to quorum.
+  var advice: String? {
+    if let neededOverrides { return WayOut(.confirm, despite: neededOverrides).clause }
+    guard state.quorum?.isQuorate == false else { return nil }
+    return "to regain quorum: \(here: WayOut(.diagnose).command)"
+  }
 
   /// Makes the change final on the members; `commit` makes them record it.
   func run(commit: ([NodeConnection]) throws(SafeEditError) -> Void) throws(SafeEditError) {
@@ -109,8 +113,7 @@ struct ForcedConfirmation: ReadsLocalNode {
 }
 
 extension SafeEditor {
-  /// Returns the advice to confirm the waiting change without its offline nodes; nil if it has none,
-  /// or if that would be refused.
+  /// Returns the advice to confirm the waiting change without its offline nodes; nil if it has none.
   package func adviceOnForcedConfirmation() -> String? {
     guard let entry = try? unconfirmedEntry() else { return nil }
     return (try? context.decisionSender.forcedConfirmation(of: entry))?.advice

@@ -6,7 +6,7 @@ package import SystemPackage
 
 /// A file to change, with the running corosync that uses it, if there is one.
 package struct StoreAndDaemon: Sendable {
-  package let store: ConfigurationStore
+  package private(set) var store: ConfigurationStore
 
   /// The running daemon; nil if it does not use this file.
   package let cluster: (any ClusterRuntime)?
@@ -75,6 +75,7 @@ package struct StoreAndDaemon: Sendable {
     hasUnaskedDaemon = cluster == nil && LocalDaemonProcess.mayUse(store, daemon)
     isFileOfStoppedDaemon =
       LocalDaemonProcess.isStopped(daemon) && LocalDaemonProcess.startsWith(store.file)
+    if isLiveFile { self.store = self.store.logging(to: SystemLog.add) }
   }
 
   /// Creates the configuration of a file that the corosync of `machine` uses; `cluster` is nil if

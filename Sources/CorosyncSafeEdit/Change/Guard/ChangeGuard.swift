@@ -100,7 +100,7 @@ extension ChangeGuard {
     /// This node was away while the change was waiting for a confirmation.
     case mayHaveMissedDecision(GuardRule, ClusterState)
     case awaitingConfirmation
-    /// A rollback would do harm now.
+    /// A rollback is unsafe now, or has no purpose.
     case rollbackHeld
     case mustRollBack
     /// This node's file has the rollback content, which its daemon does not run yet.
@@ -157,6 +157,9 @@ extension ChangeGuard {
     rejectIfFencingThreatens(node)
     if isAwaitingConfirmation, !rule.hasRollbackBegun { return .awaitingConfirmation }
     return switch rule.action {
+    case .rollBack where hold.skipsWaitForAll(in: cluster),
+      .reload where hold.skipsWaitForAll(in: cluster):
+      .waitingForNodes(rule, cluster)
     case .rollBack: .mustRollBack
     case .reload: .mustReload(cluster)
     case .wait: .waitingForNodes(rule, cluster)
@@ -252,7 +255,7 @@ extension ChangeGuard {
         return close(.abandoned, "the other nodes have kept the change", .overtaken)
       }
       return end(.new)
-    case .rolledBack where rule.file == .new: writeRollback()
+    case .rolledBack where rule.file == .new && hold.isSafe(in: state): writeRollback()
     case .waiting(let seconds) where rule.file == .new:
       // Without the tolerance, two nodes would push each other's deadline by the time of the answer.
       let tolerance = 5
@@ -310,7 +313,7 @@ extension ChangeGuard {
     if wait.isRecallDue { recallMembers() }
     let mayHaveMissedRollback = rule.file == .new && !rule.isWhole
     if mayHaveMissedRollback, wait.search.findsRollback(of: entry, in: state),
-      !hold.isHarmful(in: state)
+      hold.isSafe(in: state)
     {
       writeRollback()
     } else {

@@ -24,6 +24,9 @@ final class MissedDecisionInquiry: ReadsLocalNode {
   /// True if this node may have missed a decision, and has not asked as a member since.
   private var wasAway: Bool
 
+  /// The members at the last look; nil before the first.
+  private var members: Set<NodeID>?
+
   /// The uptime at which a node that is still alone asks again.
   private var next = Duration.zero
 
@@ -45,7 +48,10 @@ final class MissedDecisionInquiry: ReadsLocalNode {
   /// A node that has lost quorum does not ask, because its watchdog may be running out.
   func isDue(about entry: JournalEntry, in state: ClusterState) -> Bool {
     let isQuorate = state.quorum?.isQuorate ?? true
-    if !isQuorate { wasAway = true }
+    // With `two_node`, a node keeps its quorum while it is cut off.
+    let hasGainedMembers = members.map { !state.joinedIDs.isSubset(of: $0) } ?? false
+    members = state.joinedIDs
+    if !isQuorate || hasGainedMembers && entry.holdReasons != nil { wasAway = true }
     guard wasAway, entry.hasWaitedForConfirmation else { return false }
     guard state.hasMetNobody else {
       waitsWithOthers = false
@@ -104,5 +110,5 @@ extension ClusterState {
   fileprivate var isCutOff: Bool { joined.count == 1 || quorum?.isQuorate == false }
 
   /// True if this node's corosync has been alone since it started.
-  fileprivate var hasMetNobody: Bool { members.allSatisfy { $0.id == localNode } }
+  var hasMetNobody: Bool { members.allSatisfy { $0.id == localNode } }
 }

@@ -90,6 +90,7 @@ extension EditOutcome.Result {
     case .written: ("written", [])
     case .verified: ("verified", [])
     case .unconfirmed: ("unconfirmed", [])
+    case .held(let reasons): ("held", reasons)
     case .rolledBack(let reasons): ("rolled-back", reasons)
     case .uncertain(let reasons): ("uncertain", reasons)
     }

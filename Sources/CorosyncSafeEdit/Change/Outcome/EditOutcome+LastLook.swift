@@ -49,11 +49,11 @@ extension EditOutcome {
       ?? with(.uncertain(reasons: [reason]), version: version, state: now)
   }
 
-  private func with(_ result: Result, version: UInt64?, state: ClusterState?) -> EditOutcome {
+  func with(_ result: Result, version: UInt64?, state: ClusterState?) -> EditOutcome {
     EditOutcome(
       result: result, edit: edit, entry: entry, version: version, nodes: nodes,
       lostNodes: lostNodes, quorumChange: quorumChange, state: state, warnings: warnings,
-      isRollbackHeld: isRollbackHeld, detailedAccount: detailedAccount)
+      detailedAccount: detailedAccount)
   }
 }
 

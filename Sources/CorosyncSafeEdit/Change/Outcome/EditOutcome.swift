@@ -14,8 +14,11 @@ public struct EditOutcome: Sendable {
     /// The whole cluster runs the new content.
     case verified
     /// All nodes run the new content, and will roll the change back unless the user confirms it
-    /// within this time; see also ``EditOutcome/isRollbackHeld``.
+    /// within this time.
     case unconfirmed(seconds: Int)
+    /// The change has failed or was stopped, but its rollback would cost quorum or a member. The
+    /// nodes roll it back as soon as that is safe, unless the user confirms it first.
+    case held(reasons: [String])
     /// The old content was restored, and the whole cluster runs it; the reasons are those of the
     /// failed change.
     case rolledBack(reasons: [String])
@@ -74,11 +77,8 @@ public struct EditOutcome: Sendable {
   /// The problems that did not change the result, one clause each.
   public internal(set) var warnings: [String]
 
-  /// True if the change has failed or was stopped, but its rollback would cost quorum or a member.
-  ///
-  /// The ``result`` is then `unconfirmed`. The nodes roll the change back as soon as that is harmless,
-  /// unless the user confirms it first.
-  public internal(set) var isRollbackHeld = false
+  /// True if the ``result`` is `held`.
+  public var isRollbackHeld: Bool { if case .held = result { true } else { false } }
 
   /// See ``failureAccount``; nil if the reasons of the result are all causes.
   var detailedAccount: FailureAccount?
@@ -98,26 +98,24 @@ extension EditOutcome {
   /// True if the change was rolled back or should have been, or has an uncertain outcome.
   var hasFailed: Bool {
     switch result {
-    case .rolledBack, .uncertain: true
-    case .unconfirmed: isRollbackHeld
-    case .unchanged, .dryRun, .written, .verified: false
+    case .rolledBack, .uncertain, .held: true
+    case .unchanged, .dryRun, .written, .verified, .unconfirmed: false
     }
   }
 
   /// The reasons why the change has failed, one clause each; empty if it has not.
-  package var reasons: [String] {
-    guard isRollbackHeld, let account = detailedAccount else {
-      return result.nameAndReasons.reasons
-    }
-    return account.causes.map(\.description) + account.state
-  }
+  package var reasons: [String] { result.nameAndReasons.reasons }
 
   /// Returns the outcome of a change that has failed for some reasons, and stays because of `harm`.
   func withRollbackHeld(for harm: [String], after reasons: [String]) -> EditOutcome {
     let state = harm.map { "the rollback is held, because \($0)" }
-    var outcome = explained(by: FailureAccount(reasons, state: state, nextStep: .doctor))
-    outcome.isRollbackHeld = true
-    return outcome
+    return held(as: FailureAccount(reasons, state: state, nextStep: .doctor))
+  }
+
+  /// Returns the outcome of a change that stays although it has failed.
+  func held(as account: FailureAccount) -> EditOutcome {
+    let reasons = account.causes.map(\.description) + account.state
+    return with(.held(reasons: reasons), version: version, state: state).explained(by: account)
   }
 
   /// Returns the same outcome with more warnings, each of them once.

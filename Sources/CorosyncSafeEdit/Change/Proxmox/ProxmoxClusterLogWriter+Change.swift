@@ -7,6 +7,7 @@ extension ProxmoxClusterLogWriter {
       switch outcome.result {
       case .verified: "all members run \(version)"
       case .rolledBack: "the change was rolled back; the file has \(version)"
+      case .held: "the change has failed, and its rollback is held; the file has \(version)"
       case .uncertain: "the outcome is uncertain; the file has \(version)"
       case .written, .unconfirmed, .unchanged, .dryRun: "the file has \(version)"
       }

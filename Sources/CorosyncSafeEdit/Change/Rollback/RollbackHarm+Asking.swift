@@ -44,14 +44,9 @@ extension RollbackHarm {
   /// The time for a node's answer; it needs up to three seconds to find out that a network is dead.
   static let timeToJudge = Duration.seconds(6)
 
-  init(merging harms: [RollbackHarm]) {
-    self.init()
-    for harm in harms { merge(harm) }
-  }
-
   /// Throws unless the user has overridden all of the harm.
   func refuse(unlessForced forced: Set<CheckName>) throws(SafeEditError) {
-    let objections = (losses + removedMembers).filter { !forced.overrides($0) }
+    let objections = losses.filter { !forced.overrides($0) }
     if objections.isEmpty { return }
     throw .objected(objections.map { $0.prefixed("a rollback would do harm now") })
   }

@@ -1,7 +1,7 @@
 import CorosyncConf
 import CorosyncStore
 
-/// Puts off a guard's rollback for as long as it would do harm, by moving the deadline.
+/// Puts off a guard's rollback for as long as it is unsafe or has no purpose, by moving the deadline.
 ///
 /// The hold has no time limit, since its end would only cause the outage that it prevents.
 final class RollbackHold: ReadsLocalNode {
@@ -14,14 +14,22 @@ final class RollbackHold: ReadsLocalNode {
   let localNode: LocalNode
   private let held: HeldEntry
 
-  /// Nil until the contents of the change have been read.
-  private var judge: RollbackJudge?
-  private var latest: (state: ClusterState, time: Duration, reasons: [String])?
+  private var knownJudge: RollbackJudge?
+  private var latest: (state: ClusterState, time: Duration, objections: [Objection])?
 
   /// The uptime since which an offline node has been connected; nil while none is.
   private var connectedSince: Duration?
 
   private var entry: JournalEntry { held.entry }
+
+  /// Nil while the contents of the change can't be read.
+  private var judge: RollbackJudge? {
+    // A failed change counts as verified once it is held, which makes its series part of the rollback.
+    if knownJudge?.isVerified != entry.hasWaitedForConfirmation {
+      knownJudge = try? rollbackJudge(of: entry)
+    }
+    return knownJudge
+  }
 
   init(of held: HeldEntry, on node: LocalNode) {
     self.held = held
@@ -31,7 +39,8 @@ final class RollbackHold: ReadsLocalNode {
   /// Records if the rollback is held in a state of the cluster; returns true if it is.
   func update(_ rule: GuardRule, in state: ClusterState) -> Bool {
     let mayHold = rule.mayHoldRollback && entry.canHoldRollback(in: state)
-    let reasons = mayHold ? reasons(in: state) : []
+    let objections = mayHold ? objections(in: state) : []
+    let reasons = objections.map(\.message)
     // A record that can't be written is tried again in the next round, and the hold does not need it.
     if reasons.isEmpty {
       connectedSince = nil
@@ -43,14 +52,29 @@ final class RollbackHold: ReadsLocalNode {
       return false
     }
     let secondsLeft = entry.secondsToConfirm(at: clock.now()) ?? 0
+    // An added member is no fault, so until the deadline the change just waits.
+    let isHealthy =
+      rule.isWhole && state.quorum?.isQuorate != false
+      && objections.allSatisfy { $0.id == RuleID.memberRemoved.rawValue }
+    if isHealthy, entry.holdReasons == nil, secondsLeft > Self.interval { return false }
     if reasons != entry.holdReasons || secondsLeft <= Self.lead - Self.interval {
       try? held.holdRollback(for: reasons, until: clock.now().adding(seconds: Self.lead))
     }
     return true
   }
 
-  /// True if a rollback has to wait in a state of the cluster.
-  func isHarmful(in state: ClusterState) -> Bool { !reasons(in: state).isEmpty }
+  /// True if the guard may follow a rollback that it has found on a machine that is no member.
+  func isSafe(in state: ClusterState) -> Bool { judge?.harm(in: state).losses.isEmpty ?? true }
+
+  /// True if the daemon is alone since its start, and the rollback would give it quorum at once.
+  ///
+  /// A reload that turns `two_node` on skips `wait_for_all`, while the other node may have quorum.
+  func skipsWaitForAll(in state: ClusterState) -> Bool {
+    guard state.hasMetNobody, let quorum = state.quorum, !quorum.isQuorate,
+      quorum.hasTwoNode != true, let rollback = judge?.contents.first
+    else { return false }
+    return QuorumSettings(rollback).isTwoNodeInEffect
+  }
 
   /// True if a node is back, but can't join because its rollback file lacks a member.
   ///
@@ -74,18 +98,17 @@ final class RollbackHold: ReadsLocalNode {
     return clock.uptime() - start > judge.live.timeToConnect * 3
   }
 
-  private func reasons(in state: ClusterState) -> [String] {
+  private func objections(in state: ClusterState) -> [Objection] {
     // The state does not show the networks of links that corosync no longer has. So these are probed
     // again from time to time, and just before the rollback.
     if let latest, latest.state == state, entry.awaitsConfirmation(at: clock.now()),
       clock.uptime() - latest.time < .seconds(Self.interval)
     {
-      return latest.reasons
+      return latest.objections
     }
-    if judge == nil { judge = try? rollbackJudge(of: entry) }
-    let reasons = judge?.harm(in: state).holdReasons ?? []
-    latest = (state, clock.uptime(), reasons)
-    return reasons
+    let objections = judge?.objections(in: state) ?? []
+    latest = (state, clock.uptime(), objections)
+    return objections
   }
 }
 

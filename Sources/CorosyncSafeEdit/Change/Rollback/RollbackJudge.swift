@@ -1,9 +1,9 @@
 import CorosyncConf
 import CorosyncStore
 
-/// Finds the ``RollbackHarm`` of loading some earlier contents, as this node sees the cluster.
+/// Decides if loading some earlier contents is safe, and has a purpose, as this node sees the cluster.
 ///
-/// Whatever is unknown counts as harmless, so that the rollback still protects a healthy cluster.
+/// A guard rolls a verified change back only if both hold. A person needs no purpose.
 struct RollbackJudge: ReadsLocalNode {
   let localNode: LocalNode
 
@@ -13,44 +13,56 @@ struct RollbackJudge: ReadsLocalNode {
   /// The contents that the rollback loads, in their order.
   let contents: [Configuration]
 
-  /// Returns no harm unless this node is quorate, and all members run the ``live`` content.
-  func harm(in state: ClusterState) -> RollbackHarm {
-    let isQuorate = state.quorum?.isQuorate ?? true
-    let haveAllLoaded = state.joined.allSatisfy { $0.configVersion ?? 0 == live.version }
-    guard isQuorate, haveAllLoaded, let first = contents.first, let last = contents.last else {
-      return RollbackHarm()
-    }
+  /// The members at the time of the change; nil for all nodes of the last of the ``contents``.
+  var formerMembers: Set<NodeID>?
 
-    let ofQuorum = lossOfQuorum(in: state)
-    var harm = RollbackHarm(
-      losses: [ofQuorum, lossOfConnections(in: state)].compactMap(\.self),
-      removedMembers: removedMembers(by: last, in: state))
-    if harm.losses.isEmpty { return harm }
-    // On Proxmox VE nothing fences the other half of `two_node`, which is quorate too.
-    let mayHaveTwoQuorateHalves = store.isOfProxmox && QuorumSettings(live).isTwoNodeInEffect
-    // The offline nodes get no further than the first content, unless that gives them quorum.
-    harm.mayEndSplitBrain =
-      (ofQuorum != nil && mayHaveTwoQuorateHalves) || mayHaveRival(with: first, in: state)
-    return harm
+  /// False while any failure may be the fault of the change.
+  var isVerified = true
+
+  /// Returns the reasons for a guard to hold the rollback; empty to roll back.
+  func objections(in state: ClusterState) -> [Objection] {
+    let losses = harm(in: state).losses
+    guard losses.isEmpty, isVerified, !hasPurpose(in: state) else { return losses }
+    return [Objection(message: "it would not bring back \(names(of: missingNodes(in: state)))")]
   }
 
-  /// True if a content could give quorum to the offline nodes.
-  private func mayHaveRival(with content: Configuration, in state: ClusterState) -> Bool {
-    guard content.canBeQuorate(without: state, running: live) else { return false }
-    // Where `two_node` has replaced the device, that could only give the other node the quorum which
-    // it has anyway. Under Pacemaker, fencing decides between the two.
-    let hasReplacedDevice = content.quorum.device != nil && QuorumSettings(live).isTwoNodeInEffect
-    guard hasReplacedDevice else { return true }
-    let pacemaker = try? localNode.setup.machine?.state(of: .pacemaker)
-    return pacemaker?.isRunning != true
+  /// Returns no harm while the members run different contents, since that must not last.
+  ///
+  /// A path of which nothing is known counts as working, so that the rollback still protects a
+  /// healthy cluster.
+  func harm(in state: ClusterState) -> RollbackHarm {
+    guard state.joined.allSatisfy({ $0.configVersion ?? 0 == live.version }),
+      isVerified || mayKeepUnverifiedChange(in: state)
+    else { return RollbackHarm() }
+    var losses = [lossOfQuorum(in: state), lossOfConnections(in: state)]
+    if isVerified { losses += [lossOfAddedMembers(in: state), otherPartition(in: state)] }
+    return RollbackHarm(losses: losses.compactMap(\.self))
+  }
+
+  /// Returns the nodes that took part in the change, belong to the cluster, and are no members.
+  func missingNodes(in state: ClusterState) -> Set<NodeID> {
+    let former = formerMembers ?? Set(contents.last?.nodeIDs ?? [])
+    return former.intersection(live.nodeIDs).subtracting(state.joinedIDs)
+  }
+
+  /// True if the members have quorum, and the other nodes gain none when their guards roll back.
+  private func mayKeepUnverifiedChange(in state: ClusterState) -> Bool {
+    let othersGainQuorum =
+      contents.first?.canBeQuorate(without: state, running: live) == true
+      && !live.canBeQuorate(without: state, running: live)
+    return state.quorum?.isQuorate != false && !othersGainQuorum
+  }
+
+  /// Returns the members' verdict on their quorum after they have loaded a content.
+  func verdict(afterLoading content: Configuration, in state: ClusterState) -> QuorumVerdict? {
+    guard content.node(state.localNode) != nil else { return nil }
+    return QuorumCluster(loading: content, over: live, seen: state).verdicts.first
   }
 
   private func lossOfQuorum(in state: ClusterState) -> Objection? {
-    guard state.quorum != nil else { return nil }
+    guard state.quorum?.isQuorate == true else { return nil }
     // Even with the same votes, a reload ends a quorum that was forced.
-    let verdicts = contents.filter { $0.node(state.localNode) != nil }.compactMap { content in
-      QuorumCluster(loading: content, over: live, seen: state).verdicts.first
-    }
+    let verdicts = contents.compactMap { verdict(afterLoading: $0, in: state) }
     guard let verdict = verdicts.first(where: { !$0.isQuorate }) else { return nil }
     let needed = verdict.waitsForAll ? verdict.expectedVotes : verdict.quorum
     let absent = live.nodes(awayFrom: state)
@@ -61,15 +73,29 @@ struct RollbackJudge: ReadsLocalNode {
       advice: absent.isEmpty ? "" : "bring \(list(absent.map { escaped($0.label) })) back first")
   }
 
-  private func removedMembers(by content: Configuration, in state: ClusterState) -> [Objection] {
-    let removed = state.joinedIDs.intersection(live.nodeIDs).subtracting(content.nodeIDs)
-    if removed.isEmpty { return [] }
-    return [
-      Objection(
-        forcedBy: RuleID.memberRemoved,
-        "corosync is running on \(names(of: removed)), which would form a separate cluster",
-        advice: "stop corosync there first")
-    ]
+  private func lossOfAddedMembers(in state: ClusterState) -> Objection? {
+    guard let last = contents.last else { return nil }
+    let removed = state.joinedIDs.intersection(live.nodeIDs).subtracting(last.nodeIDs)
+    if removed.isEmpty { return nil }
+    return Objection(
+      forcedBy: RuleID.memberRemoved,
+      "corosync is running on \(names(of: removed)), which would form a separate cluster",
+      advice: "stop corosync there first")
+  }
+
+  /// Returns an objection if the two sides of a split could count the votes differently.
+  ///
+  /// Each file by itself gives quorum to one side at most, unless it has `two_node`.
+  private func otherPartition(in state: ClusterState) -> Objection? {
+    guard !missingNodes(in: state).isEmpty,
+      contents.contains(where: { $0.countsVotesDifferently(than: live) }),
+      ([live] + contents).contains(where: { $0.canBeQuorate(without: state, running: live) })
+    else { return nil }
+    let absent = names(of: Set(live.nodeIDs).subtracting(state.joinedIDs))
+    return Objection(
+      id: ExpectedVotesPreflight.otherPartition,
+      message: "\(absent) can be quorate without this partition, and would count other votes",
+      advice: "make sure that corosync is not running on \(absent)", isForcible: true)
   }
 
   private func names(of nodes: Set<NodeID>) -> String {
@@ -117,14 +143,8 @@ extension RollbackJudge {
     let ends = paths.filter { $0.isConnected == nil }.compactMap(\.probeEnds).uniqued()
       .filter { results[$0] == nil }
     if ends.isEmpty { return }
-    // The list is empty if the kernel can't be asked.
-    let own = machine.addresses.map { "\($0)" }
     for (path, result) in zip(ends, machine.probe(ends)) {
-      switch result {
-      case .answered, .unanswered: results[path] = true
-      case .unresolved, .noRoute: results[path] = false
-      case .untested: results[path] = own.isEmpty || own.contains(path.local)
-      }
+      results[path] = !result.isDead && machine.mayHave(address: path.local)
     }
   }
 }
@@ -135,7 +155,22 @@ extension LinkForecast.Path {
   }
 }
 
+extension MachineEnvironment {
+  /// False if this machine is known to lack an address.
+  func mayHave(address: String) -> Bool {
+    // The list is empty if the kernel can't be asked.
+    let own = addresses
+    return own.isEmpty || own.contains { "\($0)" == address }
+  }
+}
+
 extension Configuration {
+  fileprivate func countsVotesDifferently(than other: Configuration) -> Bool {
+    QuorumSettings(self) != QuorumSettings(other) || deviceHost != other.deviceHost
+  }
+
+  private var deviceHost: String? { quorum.device?.net.host?.value }
+
   /// True if the nodes that are no members could have quorum with this content.
   ///
   /// `live` is the content that the members run. A node that it has removed is taken to be off.
@@ -145,62 +180,8 @@ extension Configuration {
     if absent.isEmpty { return false }
     guard settings.isVoting else { return true }
     let present = settings.ids.intersection(state.joinedIDs)
-    let isSameDevice = quorum.device?.net.host?.value == live.quorum.device?.net.host?.value
-    let votesForMembers = isSameDevice && state.quorum?.device == .cast
+    let votesForMembers = deviceHost == live.deviceHost && state.quorum?.device == .cast
     let device = votesForMembers ? present : absent
     return settings.verdicts(of: [absent, present], device: device).first?.quorate.isEmpty == false
-  }
-}
-
-// MARK: What is rolled back
-
-extension ReadsLocalNode {
-  /// Returns the judge of a change of all nodes.
-  ///
-  /// If it is a step that waits for `confirm`, the earlier steps of its series are rolled back too.
-  func rollbackJudge(of entry: JournalEntry) throws(StoreError) -> RollbackJudge {
-    var contents = [try store.journal.content(.wayBack, of: entry)]
-    if entry.hasWaitedForConfirmation, let step = entry.change.seriesStep, !step.isUndone {
-      let open = try store.journal.openSeries(of: store.file.realPath)
-      if let series = open.first(where: { $0.plan.purpose == step.purpose }) {
-        contents += series.plan.contents(before: step.number - 1)
-      }
-    }
-    return RollbackJudge(
-      localNode: localNode, live: configuration(try store.journal.content(.new, of: entry)),
-      contents: contents.map(configuration))
-  }
-
-  /// Returns the harm of undoing the steps that the file has of a series.
-  func harm(ofUndoing series: ChangeSeries) throws(SafeEditError) -> RollbackHarm {
-    let live = try liveConfiguration()
-    guard let state = try clusterState(),
-      let position = ContentPosition(of: live.document, in: series.plan.contents)?.index
-    else { return RollbackHarm() }
-    let contents = series.plan.contents(before: position).map(configuration)
-    return RollbackJudge(localNode: localNode, live: live, contents: contents).harm(in: state)
-  }
-}
-
-extension ChangeSeries.Plan {
-  /// Returns the contents that undoing some steps loads, in that order.
-  fileprivate func contents(before position: Int) -> [[UInt8]] {
-    contents.prefix(max(position, 0)).reversed()
-  }
-}
-
-extension UsesEditContext {
-  /// Throws if one of the contents on the way back from a series would do harm.
-  ///
-  /// All of them are judged at once, because a rollback that is refused halfway has already given up
-  /// links or votes.
-  func refuseHarm(ofUndoing series: ChangeSeries) throws(SafeEditError) {
-    var harm = try harm(ofUndoing: series)
-    let state = try clusterState()
-    if let (others, _) = try context.members.connect(in: state, besides: state?.localNode) {
-      harm.merge(others.rollbackHarm(timedBy: clock))
-      options.reach?.keep(others)
-    }
-    try harm.refuse(unlessForced: perChange.forced)
   }
 }

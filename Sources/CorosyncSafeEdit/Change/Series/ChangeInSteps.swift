@@ -156,8 +156,7 @@ struct ChangeInSteps: UsesEditContext {
       version: last.version, nodes: last.nodes,
       lostNodes: last.isRollbackHeld ? last.lostNodes : [],
       isConfirmableOnAllNodes: last.isConfirmableOnAllNodes, quorumChange: last.quorumChange,
-      state: last.state, warnings: series.warnings + last.warnings,
-      isRollbackHeld: last.isRollbackHeld)
+      state: last.state, warnings: series.warnings + last.warnings)
   }
 }
 

@@ -52,7 +52,6 @@ struct SeriesStepLoop: UsesEditContext {
         reportEnd(of: step, made)
         switch made.result {
         case .verified, .written, .unchanged: outcomes.append(made)
-        case .unconfirmed where made.isRollbackHeld: return outcome(.failed(made))
         case .unconfirmed where !waitsForConfirmation:
           outcomes.append(made)
           position = next
@@ -71,7 +70,7 @@ struct SeriesStepLoop: UsesEditContext {
           var failure = outcome(.failed(made))
           failure.wasInterrupted = observer.isInterruption(reasons)
           return failure
-        case .uncertain, .dryRun: return outcome(.failed(made))
+        case .held, .uncertain, .dryRun: return outcome(.failed(made))
         }
       } catch {
         return outcome(.stopped(error))
@@ -188,9 +187,7 @@ extension EditOutcome {
     let rollback: ShellCommand = "corosync-edit rollback"
     let forced = rollback.appending(harm.flatMap { ["--force", $0.id] })
     let way = "to roll it back anyway: \(here: forced)"
-    var outcome = explained(by: FailureAccount(causes: harm, state: [way], nextStep: .doctor))
-    outcome.isRollbackHeld = true
-    return outcome
+    return held(as: FailureAccount(causes: harm, state: [way], nextStep: .doctor))
   }
 }
 

@@ -42,6 +42,28 @@ struct LinkForecast {
     }
   }
 
+  /// Returns the pairs of addresses by which a content reaches some nodes, and ``live`` does not.
+  func unusedEnds(of content: Configuration, to peers: Set<NodeID>) -> [PathProbe.Ends] {
+    // Links that are written alike need no lookups.
+    let others = content.links.filter { content.addresses(on: $0) != live.addresses(on: $0) }
+    if others.isEmpty { return [] }
+    let used = ends(on: Array(live.links), in: live, to: peers)
+    return ends(on: Array(others), in: content, to: peers).filter { !used.contains($0) }.uniqued()
+  }
+
+  /// Returns the pairs of addresses by which some links of a content lead to some nodes.
+  func ends(on links: [LinkNumber], in content: Configuration, to peers: Set<NodeID>)
+    -> [PathProbe.Ends]
+  {
+    links.flatMap { number -> [PathProbe.Ends] in
+      let addresses = addresses(on: number, in: content)
+      guard let local = addresses[state.localNode] else { return [] }
+      return peers.sorted().compactMap { peer in
+        addresses[peer].map { PathProbe.Ends(local: "\(local)", remote: "\($0)") }
+      }
+    }
+  }
+
   /// Returns the addresses on a link; an unchanged host name needs no lookup.
   private func addresses(on link: LinkNumber, in content: Configuration) -> [NodeID: IPAddress] {
     let liveTexts = live.addresses(on: link)

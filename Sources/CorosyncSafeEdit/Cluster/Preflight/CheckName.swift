@@ -49,6 +49,9 @@ extension CheckName {
   /// `two_node` is enabled while Pacemaker has fencing disabled.
   static let twoNodeWithoutFencing: CheckName = "two-node-without-fencing"
 
+  /// The absent nodes can be quorate without this partition.
+  static let otherPartition = CheckName(rawValue: ExpectedVotesPreflight.otherPartition)
+
   /// The file has several hard links.
   static let hardLinks: CheckName = "hard-links"
 

@@ -71,9 +71,7 @@ enum AddressCheck: MachineCheck {
     with address: IPAddress, on link: LinkNumber, _ machine: MachineCheckInput
   ) -> Cause? {
     // In a full mesh, each NIC has the same address and leads to another node.
-    let interfaces = (machine.diagnostics?.interfaces ?? []).filter { interface in
-      interface.addresses.contains { $0.address == address }
-    }
+    let interfaces = (machine.diagnostics?.interfaces ?? []).filter { $0.has(address) }
     guard let interface = interfaces.first(where: { !$0.hasCable }) else { return nil }
     let name = "\(escaped(interface.name)) (\(address), link \(link))"
     let sparesSomePeers = interfaces.contains(where: \.hasCable)

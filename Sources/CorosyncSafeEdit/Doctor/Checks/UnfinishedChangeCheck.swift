@@ -76,8 +76,12 @@ enum UnfinishedChangeCheck: MachineCheck {
     guard let (node, job, _) = running ?? jobs.first(where: \.canResume) ?? jobs.first else {
       return nil
     }
-    let holds = machine.states.compactMap { $0.state.diagnostics.value?.openChange?.holdReasons }
-    return cause(for: UnfinishedWork(job, holdReasons: holds.first), on: machine.place(of: node))
+    var changes = machine.states.compactMap { $0.state.diagnostics.value?.openChange }
+    changes.prefer { $0.holdReasons != nil }
+    var work = UnfinishedWork(
+      job, seconds: changes.first?.secondsToConfirm, holdReasons: changes.first?.holdReasons)
+    work.hasOfflineNodes = changes.first?.hasOfflineNodes == true
+    return cause(for: work, on: machine.place(of: node))
   }
 
   /// Returns the cause for a series of changes that is unfinished on one of the machines.

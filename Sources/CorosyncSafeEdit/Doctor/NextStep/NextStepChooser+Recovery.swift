@@ -33,7 +33,7 @@ extension NextStepChooser {
     }
     guard case .recover(let place) = cause.cure, let work = cause.work else { return usual }
     // A job can go neither way before the node is back for which its rollback is held.
-    if work.holdReasons != nil, deadNodes.isEmpty { return .heldBack() }
+    if work.holdReasons != nil, work.hasOfflineNodes, deadNodes.isEmpty { return .heldBack() }
     guard let forecast, isForecastValid(for: place) else {
       return hasUnfinishedSteps && hasOutage ? .heldBack() : usual
     }

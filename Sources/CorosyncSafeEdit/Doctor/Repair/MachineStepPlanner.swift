@@ -62,6 +62,14 @@ struct MachineStepPlanner {
       case .start: break
       }
     }
+    // Guards that wait for each other go on once they meet, so only other work ends their change.
+    if plan.machines.allSatisfy(onlyDismissesGuard) { plan.machines = [] }
+  }
+
+  private func onlyDismissesGuard(_ steps: Steps) -> Bool {
+    var others = steps
+    others.closesChanges = false
+    return others.isEmpty && daemons.survey[steps.label]?.facts.openChange == .awaitsNodes
   }
 
   private func steps(

@@ -7,8 +7,10 @@ extension Survey {
     for machine in machines where machine.runsOwnCluster {
       let cause: Cause
       switch machine.facts.openChange {
+      // Guards that only wait for each other must not block the repair that lets them meet.
+      case .awaitsNodes where quoratePartitions.isEmpty: continue
       // This counts even without quorum: if the change has cost it, its guards will roll it back.
-      case .inProgress:
+      case .inProgress, .awaitsNodes:
         cause = Cause(
           kind: .changeUnfinished,
           message: "a change is in progress, or is waiting for confirmation",

@@ -32,7 +32,10 @@ extension Survey {
     // To confirm a change takes ssh to all members.
     let canConfirm = partition(of: machine).unreachedMembers.isEmpty
     let ways = advisor.ways.filter { canConfirm || $0.action != .confirm }
-    return Cause(about: work, advice: advisor.hint, cure: .decide(ways, on: machine.place))
+    var cause = Cause(about: work, advice: advisor.hint, cure: .decide(ways, on: machine.place))
+    // Without quorum nobody can confirm the change, and it is in the way of nothing.
+    cause.isNote = work.holdReasons != nil && quoratePartitions.isEmpty
+    return cause
   }
 
   /// Returns the cause if a machine waits for a confirmation, although others have rolled back.
@@ -46,13 +49,13 @@ extension Survey {
     let mustFollow = !machine.isQuorate || ahead.contains(where: \.isQuorate)
     guard !ahead.isEmpty, mustFollow, !ahead.contains(where: partition(of: machine).contains)
     else { return nil }
-    let rollback = UnfinishedWorkAdvisor(work).ways.filter { $0.action == .rollBack }
     let others = list(ahead.map { escaped($0.label) })
     return Cause(
       kind: .changeUnfinished,
       message: "change \(escaped(change.id)) was rolled back on \(others), but "
         + "\(escaped(machine.label)) has missed that, and still waits for confirmation",
-      cure: .decide(rollback, on: machine.place), work: work, isOfMissedRollback: true)
+      cure: .decide([UnfinishedWorkAdvisor(work).rollback], on: machine.place), work: work,
+      isOfMissedRollback: true)
   }
 }
 
@@ -62,9 +65,8 @@ extension SurveyedMachine {
     guard let change = diagnostics?.openChange, let seconds = change.secondsToConfirm, seconds > 0
     else { return nil }
     var work = UnfinishedWork(
-      diagnostics?.openSeries == nil ? .change : .series,
-      .unconfirmed(seconds: seconds, holdReasons: change.holdReasons),
-      named: "change \(escaped(change.id))")
+      diagnostics?.openSeries == nil ? .change : .series, unconfirmedFor: seconds,
+      holdReasons: change.holdReasons, named: "change \(escaped(change.id))")
     work.decisions = change.decisions ?? DecisionForecast()
     return work
   }

@@ -44,7 +44,7 @@ extension MachineDiagnostics {
     return OpenChange(
       id: entry.id.description, isWorkedOn: isWorkedOn,
       secondsToConfirm: entry.secondsToConfirm(at: now), holdReasons: work?.holdReasons,
-      decisions: work?.decisions,
+      hasOfflineNodes: work?.hasOfflineNodes, decisions: work?.decisions,
       rollbackVersion: entry.change.wayBackVersion.flatMap { UInt64($0) })
   }
 

@@ -200,8 +200,8 @@ extension CheckDescription {
       "other-partition",
       """
       The nodes outside this partition can be quorate without it. If they are still running, \
-      "quorum expected" causes a split brain, and "confirm --force members" makes one last. Power \
-      them off first.
+      "quorum expected" causes a split brain, and so can the rollback of a change of nodes or \
+      votes; "confirm --force members" makes one last. Power them off first.
       """),
     CheckDescription(
       "workloads-elsewhere",

@@ -29,6 +29,8 @@ package struct NetworkInterface: Codable, Sendable, Hashable {
   /// The Ethernet address; nil if the interface has none.
   var hardwareAddress: String?
 
+  func has(_ address: IPAddress) -> Bool { addresses.contains { $0.address == address } }
+
   /// Returns the networks in which this machine has an address.
   package static func networks() -> [IPNetwork] { all().flatMap(\.addresses).compactMap(\.network) }
 
@@ -75,6 +77,6 @@ package struct NetworkInterface: Codable, Sendable, Hashable {
 extension [NetworkInterface] {
   /// Returns the first interface that has an address; nil if none has it.
   func first(with address: IPAddress) -> NetworkInterface? {
-    first { $0.addresses.contains { $0.address == address } }
+    first { $0.has(address) }
   }
 }

@@ -19,9 +19,13 @@ struct PathProbe {
     case unanswered
     /// Neighbor resolution has failed for an address on the segment, or the interface has no carrier.
     case unresolved
+    /// There is no route, or the interface with the local address is switched off.
     case noRoute
     /// This process can't send from the local address.
     case untested
+
+    /// True if the path is known not to work.
+    var isDead: Bool { self == .unresolved || self == .noRoute }
   }
 
   private struct Path {
@@ -31,8 +35,8 @@ struct PathProbe {
     /// Nil if the other machine is behind a router or a tunnel.
     let neighbors: NeighborResolution?
 
-    /// True if the interface through which the packets leave is known to have no carrier.
-    let isUnplugged: Bool
+    /// The result that the state of this machine's interfaces explains; nil if they work.
+    let faultOfInterface: Result?
 
     var isResolved: Bool { neighbors?.hasResolved(remote) == true }
 
@@ -40,7 +44,7 @@ struct PathProbe {
       let pings = ping.result
       if pings.answered > 0 { return .answered }
       if pings.refusal == .noRoute { return .noRoute }
-      if isUnplugged { return .unresolved }
+      if let faultOfInterface { return faultOfInterface }
       let isNeighbor = neighbors != nil
       return isNeighbor && !isResolved ? .unresolved : .unanswered
     }
@@ -76,16 +80,38 @@ struct PathProbe {
         let ping = ICMPPingProbe(from: local, to: remote)
       else { return nil }
       let route = KernelRoute(from: local, to: remote)
+      let owners = interfaces.values.map(\.interface).filter { $0.has(local) }
+      let exit = route.flatMap { interfaces[$0.interfaceIndex] }?.interface
       return Path(
         remote: remote, ping: ping, neighbors: route.flatMap { neighbors(from: local, by: $0) },
-        isUnplugged: route.flatMap { interfaces[$0.interfaceIndex] }?.interface.hasCable == false)
+        faultOfInterface: Self.fault(ofOwners: owners, exit: exit))
     }
     self.resolutions = Array(resolutions.values)
   }
 
+  /// Judges the interfaces that have the local address, and the one through which packets leave.
+  ///
+  /// The owners come first: a default route takes over from an interface that is switched off, and
+  /// then hides that.
+  private static func fault(ofOwners owners: [NetworkInterface], exit: NetworkInterface?) -> Result?
+  {
+    if !owners.isEmpty {
+      if !owners.contains(where: \.isUp) { return .noRoute }
+      if !owners.contains(where: \.hasCable) { return .unresolved }
+    }
+    return exit?.hasCable == false ? .unresolved : nil
+  }
+
+  /// Returns true as soon as one of the paths can't be taken for dead.
+  func findsLivePath() -> Bool {
+    func hasLivePath() -> Bool { paths.contains { $0?.result.isDead != true } }
+    sendPings(until: hasLivePath)
+    return hasLivePath()
+  }
+
   /// Tests all paths at the same time; returns the results in their order.
   func run() -> [Result] {
-    sendPings()
+    sendPings { false }
     let unanswered = paths.compactMap(\.self).filter { $0.result == .unanswered }
     let answeringTCP = ReachabilityProbe.answering(
       unanswered.map(\.remote), within: .milliseconds(500))
@@ -99,10 +125,10 @@ struct PathProbe {
     paths.compactMap(\.self).filter { [.unanswered, .unresolved].contains($0.result) }
   }
 
-  private func sendPings() {
+  private func sendPings(until isDone: () -> Bool) {
     for round in 0..<Self.rounds.silent {
       let waiting = waiting
-      if waiting.isEmpty { return }
+      if waiting.isEmpty || isDone() { return }
       let areResolved = waiting.allSatisfy(\.isResolved)
       if areResolved, round >= Self.rounds.resolved { return }
       for path in waiting {
@@ -111,7 +137,7 @@ struct PathProbe {
         // that neighbor, so from the second round on, this program asks itself.
         if round > 0, !path.isResolved { path.neighbors?.ask(for: path.remote) }
       }
-      waiting.map(\.ping).awaitAnswers { self.waiting.isEmpty }
+      waiting.map(\.ping).awaitAnswers { self.waiting.isEmpty || isDone() }
       for resolution in resolutions { resolution.collect(from: Set(waiting.map(\.remote))) }
     }
   }

@@ -37,7 +37,7 @@ struct JobUndoCheck {
   /// Throws if the file can't be restored now, or if that would do harm.
   private func requireUndo(of change: ChangeFile, _ live: Configuration) throws(StepFailure) {
     let editor = try context.editor()
-    // The guards undo a change that waits for its confirmation, whoever is offline.
+    // A change that waits for its confirmation can be undone without the offline nodes.
     let isLeftToGuards = try refusing(editor.unconfirmedEntry()) != nil
     if isLeftToGuards { awaitLossOfSilentMembers(of: live) } else { try requireMembers(of: change) }
 
@@ -46,7 +46,7 @@ struct JobUndoCheck {
     var harm = RollbackJudge(localNode: editor.localNode, live: live, contents: former)
       .harm(in: state)
     // The job stops the machines that it has added.
-    harm.removedMembers = []
+    harm.losses.removeAll { $0.id == RuleID.memberRemoved.rawValue }
     try refusing(harm.refuse(unlessForced: editor.perChange.forced))
   }
 

@@ -44,6 +44,9 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
     /// The reasons why its rollback is held; nil if it is not.
     var holdReasons: [String]?
 
+    /// True if a node that has made the change is no member; nil unless the change waits.
+    var hasOfflineNodes: Bool?
+
     /// Nil unless it is waiting for confirmation.
     var decisions: DecisionForecast?
 

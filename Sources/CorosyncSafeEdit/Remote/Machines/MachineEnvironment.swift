@@ -24,6 +24,9 @@ protocol MachineEnvironment: Sendable {
   /// Tests if other machines answer; returns the results in the order of the paths.
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result]
 
+  /// Returns true at the first of the paths that is not dead, without waiting for the others.
+  func hasLivePath(among paths: [PathProbe.Ends]) -> Bool
+
   /// Returns those of the addresses at which a machine answers within a second.
   func answering(_ addresses: [IPAddress]) -> Set<IPAddress>
 
@@ -110,6 +113,9 @@ protocol MachineEnvironment: Sendable {
   func objection(
     to bytes: [UInt8], in state: StateDirectory, advice: (_ message: String) -> String?
   ) -> Objection?
+
+  /// Adds a line to the system log.
+  func log(_ line: String)
 
   /// Returns a closure that lists the errors that the daemon has logged since the closure was made.
   func faultLog(_ settings: LogSettings) -> @Sendable () -> [String]

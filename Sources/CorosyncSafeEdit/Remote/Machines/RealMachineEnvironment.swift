@@ -18,6 +18,8 @@ struct RealMachineEnvironment: MachineEnvironment {
   }
 
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] { PathProbe(paths).run() }
+  func hasLivePath(among paths: [PathProbe.Ends]) -> Bool { PathProbe(paths).findsLivePath() }
+  func log(_ line: String) { SystemLog.add(line) }
 
   func answering(_ addresses: [IPAddress]) -> Set<IPAddress> {
     ReachabilityProbe.answering(addresses, within: .seconds(1))

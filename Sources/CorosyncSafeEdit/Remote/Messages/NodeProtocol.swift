@@ -4,15 +4,11 @@ import CorosyncStore
 ///
 /// Each message is a line of JSON. Each request has a number, which its reply repeats.
 ///
-/// The messages must stay compatible between releases, so they may gain only optional fields. A
-/// program that links this library starts the installed `corosync-edit` as its agent, and the two
-/// are upgraded at different times.
+/// Both ends must have the same version. A program that links this library starts the installed
+/// `corosync-edit` as its agent, and the two are upgraded at different times.
 enum NodeProtocol {
-  /// The version of the protocol, which increases with every incompatible change.
-  static let version = 9
-
-  /// The versions whose requests this program understands.
-  static let supportedVersions = 8...version
+  /// The version of the protocol, which increases with every change of a message.
+  static let version = 10
 
   /// The length limit of a line in bytes, enough for two files in base64.
   static let lineLimit = 4 * ConfigurationFile.sizeLimit

@@ -56,6 +56,8 @@ struct RepairFacts: Codable, Hashable, Sendable {
   enum OpenChange: String, Codable, Sendable {
     /// A program is working on a change that has just begun, or whose deadline is still ahead.
     case inProgress
+    /// A guard holds the rollback, or has loaded it, and only waits for other nodes.
+    case awaitsNodes
     /// A change has not been confirmed, and nothing is rolling it back.
     case unconfirmed
     /// No program works on a change, or its guard has long been waiting for other nodes.

@@ -12,7 +12,7 @@ import Testing
 
   private func reasons(of outcome: EditOutcome) -> [String] {
     switch outcome.result {
-    case .rolledBack(let reasons), .uncertain(let reasons): reasons
+    case .rolledBack(let reasons), .uncertain(let reasons), .held(let reasons): reasons
     case .unchanged, .dryRun, .written, .verified, .unconfirmed: []
     }
   }

@@ -18,10 +18,12 @@ struct RollbackJudgeTests {
     """
 
   /// Returns a file in which link N is in the network `10.0.networks[N].0`.
-  private static func file(votes: [Int] = [1, 1, 1], networks: [Int] = [0], quorum: String = "")
+  private static func file(
+    votes: [Int] = [1, 1, 1], networks: [Int] = [0], quorum: String = "", totem: String = ""
+  )
     -> Configuration
   {
-    let nodes = zip(["uno", "dos", "tres"], votes).enumerated().map { index, node in
+    let nodes = zip(["uno", "dos", "tres", "cuatro"], votes).enumerated().map { index, node in
       let addresses = networks.enumerated().map { "ring\($0)_addr: 10.0.\($1).\(index + 1)" }
       return """
         node {
@@ -37,6 +39,7 @@ struct RollbackJudgeTests {
         version: 2
         cluster_name: demo
         config_version: 8
+        \(totem)
       }
       quorum {
         provider: corosync_votequorum
@@ -58,7 +61,7 @@ struct RollbackJudgeTests {
     var isLinkDown: (_ link: UInt8, _ peer: UInt32) -> Bool = { _, _ in false }
     var isQuorate = true
     var machine = TwinMachine()
-    var isProxmox = false
+    var isVerified = true
 
     var state: ClusterState {
       let settings = QuorumSettings(live)
@@ -86,11 +89,19 @@ struct RollbackJudgeTests {
     }
 
     func harm(ofLoading contents: Configuration...) throws -> RollbackHarm {
-      var bench = try TwinBench(onPmxcfs: isProxmox)
+      try judge(contents).harm(in: state)
+    }
+
+    func holdReasons(ofLoading contents: Configuration...) throws -> [String] {
+      try judge(contents).objections(in: state).map(\.message)
+    }
+
+    private func judge(_ contents: [Configuration]) throws -> RollbackJudge {
+      var bench = try TwinBench()
       bench.options.nodeSetup.machine = machine
-      let judge = RollbackJudge(
-        localNode: try bench.editor().localNode, live: live, contents: contents)
-      return judge.harm(in: state)
+      return RollbackJudge(
+        localNode: try bench.editor().localNode, live: live, contents: contents,
+        isVerified: isVerified)
     }
   }
 
@@ -154,46 +165,102 @@ struct RollbackJudgeTests {
     throws
   {
     let harm = try Cluster(live: live, members: [1]).harm(ofLoading: old)
-    #expect(harm.holdReasons == ["uno would lose quorum, with 1 of the 2 votes needed"])
+    #expect(harm.holdReasons.first == "uno would lose quorum, with 1 of the 2 votes needed")
   }
 
-  @Test func `nothing is held if the other node could be quorate with the old file`() throws {
-    let cluster = Cluster(live: Self.file(votes: [1, 1], quorum: "two_node: 1"), members: [1])
-    let harm = try cluster.harm(ofLoading: Self.file(votes: [1, 2]))
-    #expect(harm.losses.map(\.id) == ["quorum-lost"])
-    #expect(harm.holdReasons.isEmpty)
+  @Test(arguments: [
+    (file(), file(votes: [1, 1], quorum: "two_node: 1")),
+    (file(votes: [1, 2]), file(votes: [2, 1])),
+    (file(votes: [1, 1]), file(votes: [1, 2])),
+  ])
+  func `a node keeps its votes while the others can be quorate`(
+    live: Configuration, old: Configuration
+  ) throws {
+    let harm = try Cluster(live: live, members: [1], isQuorate: false).harm(ofLoading: old)
+    #expect(harm.losses.map(\.id) == ["other-partition"])
+    try harm.refuse(unlessForced: ["other-partition"])
   }
 
-  @Test func `nor if it could win the old device, and nothing would fence it`() throws {
-    let cluster = Cluster(live: Self.file(votes: [1, 1], quorum: "two_node: 1"), members: [1])
-    let harm = try cluster.harm(ofLoading: Self.file(votes: [1, 1], quorum: Self.device))
-    #expect(harm.losses.map(\.id) == ["quorum-lost"])
-    #expect(harm.holdReasons.isEmpty)
-  }
-
-  @Test func `nor for two_node on Proxmox VE`() throws {
-    var cluster = Cluster(live: Self.file(votes: [1, 1], quorum: "two_node: 1"), members: [1])
-    cluster.isProxmox = true
-    let harm = try cluster.harm(ofLoading: Self.file(votes: [1, 1]))
-    #expect(harm.losses.map(\.id) == ["quorum-lost"])
-    #expect(harm.holdReasons.isEmpty)
-  }
-
-  @Test func `nor without quorum, or while the members run different files`() throws {
-    var cluster = Cluster(live: Self.file(networks: [0, 1]))
-    cluster.isLinkDown = { link, _ in link == 0 }
-    cluster.isQuorate = false
-    #expect(try cluster.harm(ofLoading: Self.file()) == RollbackHarm())
-    cluster.isQuorate = true
-    cluster.outdated = [2]
-    #expect(try cluster.harm(ofLoading: Self.file()) == RollbackHarm())
-  }
-
-  @Test func `an added member refuses a person, but holds no guard`() throws {
+  @Test func `an added member stays`() throws {
     let harm = try Cluster(live: Self.file()).harm(ofLoading: Self.file(votes: [1, 1]))
-    #expect(harm.holdReasons.isEmpty)
     let error = #expect(throws: SafeEditError.self) { try harm.refuse(unlessForced: [.quorumLost]) }
     #expect(error?.reasons.map(\.id) == ["member-removed"])
     try harm.refuse(unlessForced: ["member-removed"])
+  }
+
+  @Test func `a partition without quorum keeps its last link too`() throws {
+    var cluster = Cluster(live: Self.file(votes: [1, 1, 3], networks: [0, 1]), members: [1, 2])
+    cluster.isQuorate = false
+    cluster.isLinkDown = { link, _ in link == 0 }
+    let harm = try cluster.harm(ofLoading: Self.file(votes: [1, 1, 3]))
+    #expect(harm.losses.map(\.id) == ["last-link-removed"])
+  }
+
+  @Test func `nothing is held while the members run different files`() throws {
+    var cluster = Cluster(live: Self.file(networks: [0, 1]), outdated: [2])
+    cluster.isLinkDown = { link, _ in link == 0 }
+    #expect(try cluster.harm(ofLoading: Self.file()) == RollbackHarm())
+  }
+
+  // MARK: Before the verification
+
+  @Test func `an unverified change stays only for a quorate partition`() throws {
+    var cluster = Cluster(live: Self.file(networks: [0, 1]), isVerified: false)
+    cluster.isLinkDown = { link, _ in link == 0 }
+    #expect(try cluster.holdReasons(ofLoading: Self.file()).count == 1)
+    cluster.isQuorate = false
+    #expect(try cluster.holdReasons(ofLoading: Self.file()) == [])
+  }
+
+  @Test func `nor does it stay if the others gain quorum by their own rollback`() throws {
+    let cluster = Cluster(live: Self.file(votes: [3, 1, 1]), members: [1], isVerified: false)
+    #expect(try cluster.holdReasons(ofLoading: Self.file()) == [])
+  }
+
+  // MARK: The purpose
+
+  @Test(arguments: [false, true])
+  func `a new link stays while a node is missing`(isAlone: Bool) throws {
+    let live = Self.file(networks: [0, 1], totem: "link_mode: passive")
+    let cluster = Cluster(live: live, members: isAlone ? [1] : [1, 2], isQuorate: !isAlone)
+    let reason = "it would not bring back \(isAlone ? "dos and tres" : "tres")"
+    #expect(try cluster.holdReasons(ofLoading: Self.file()) == [reason])
+    #expect(try cluster.harm(ofLoading: Self.file()) == RollbackHarm())
+  }
+
+  @Test func `another setting may be why a node is missing`() throws {
+    let cluster = Cluster(live: Self.file(totem: "token: 5000"), members: [1, 2])
+    #expect(try cluster.holdReasons(ofLoading: Self.file()) == [])
+  }
+
+  @Test(arguments: [
+    (PathProbe.Result.answered, false), (.unanswered, false), (.unresolved, true), (.noRoute, true),
+  ])
+  func `so may a move, unless the old network is dead`(result: PathProbe.Result, isHeld: Bool)
+    throws
+  {
+    var cluster = Cluster(live: Self.file(networks: [2]), members: [1], isQuorate: false)
+    cluster.machine.resultOfProbes = result
+    let reasons = try cluster.holdReasons(ofLoading: Self.file(networks: [2, 0]), Self.file())
+    #expect(reasons.isEmpty != isHeld)
+  }
+
+  @Test(arguments: [(PathProbe.Result.answered, false), (.unresolved, true)])
+  func `and so may another port, unless the machine is off`(result: PathProbe.Result, isHeld: Bool)
+    throws
+  {
+    let live = Self.file(totem: "interface {\nlinknumber: 0\nmcastport: 6000\n}")
+    var cluster = Cluster(live: live, members: [1, 2])
+    cluster.machine.resultOfProbes = result
+    #expect(try cluster.holdReasons(ofLoading: Self.file()).isEmpty != isHeld)
+  }
+
+  @Test func `a job does not waive the check for another partition`() {
+    #expect(!EditOptions.checksWaivedForRollback.contains(.otherPartition))
+  }
+
+  @Test func `a node that is only listed does not keep the others from their quorum`() throws {
+    let cluster = Cluster(live: Self.file(votes: [1, 1, 1, 1]), members: [1, 2], isQuorate: false)
+    #expect(try cluster.holdReasons(ofLoading: Self.file()) == [])
   }
 }

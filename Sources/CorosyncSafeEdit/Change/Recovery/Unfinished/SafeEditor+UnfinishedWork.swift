@@ -10,7 +10,9 @@ extension SafeEditor {
     let change = try rethrowing(openEntries()).first
     let work: UnfinishedWork? =
       if let job = try unfinishedJob() {
-        UnfinishedWork(job, holdReasons: change?.holdReasons(at: clock.now()))
+        UnfinishedWork(
+          job, seconds: change?.secondsToConfirm(at: clock.now()),
+          holdReasons: change?.holdReasons(at: clock.now()))
       } else if let waiting = try unconfirmedEntry() {
         unconfirmedWork(waiting)
       } else if let series = try unfinishedSeries() {
@@ -31,10 +33,12 @@ extension SafeEditor {
   func unconfirmedWork(_ entry: JournalEntry) -> UnfinishedWork {
     let seconds = entry.secondsToConfirm(at: clock.now()) ?? 0
     var work = UnfinishedWork(
-      entry.change.seriesStep == nil ? .change : .series,
-      .unconfirmed(seconds: seconds, holdReasons: entry.holdReasons),
-      named: "change \(store.name(ofChange: entry.id))")
-    if let state = stateAtOnce { work.decisions = forecastDecisions(about: entry, in: state) }
+      entry.change.seriesStep == nil ? .change : .series, unconfirmedFor: seconds,
+      holdReasons: entry.holdReasons, named: "change \(store.name(ofChange: entry.id))")
+    if let state = stateAtOnce {
+      work.decisions = forecastDecisions(about: entry, in: state)
+      work.hasOfflineNodes = !entry.nodes.isSubset(of: state.joinedIDs)
+    }
     return work
   }
 
@@ -45,9 +49,10 @@ extension SafeEditor {
     if let confirmation = try? context.decisionSender.forcedConfirmation(of: entry) {
       forecast.overridesToConfirm = confirmation.neededOverrides
     }
-    // A held rollback is not offered, so its networks need no probes.
-    if entry.holdReasons == nil, let harm = try? rollbackJudge(of: entry).harm(in: state) {
-      forecast.overridesToRollBack = harm.losses + harm.removedMembers
+    // A held rollback is offered only to a node that is cut off, so other nodes need no probes.
+    let isOffered = entry.holdReasons == nil || state.quorum?.isQuorate == false
+    if isOffered, let harm = try? rollbackJudge(of: entry).harm(in: state) {
+      forecast.overridesToRollBack = harm.losses
     }
     return forecast
   }

@@ -13,7 +13,7 @@ package struct UnfinishedWork: Hashable, Sendable, CustomStringConvertible {
     /// It is rolled back after this time, unless the user confirms it.
     case waiting(seconds: Int)
 
-    /// It is not confirmed, but a rollback would do harm now; each reason is one clause.
+    /// It is not confirmed, but a rollback is unsafe now or has no purpose; each reason is one clause.
     case held(reasons: [String])
 
     /// It was not confirmed, and the nodes are rolling it back.
@@ -31,6 +31,9 @@ package struct UnfinishedWork: Hashable, Sendable, CustomStringConvertible {
 
   /// What it takes to decide about work that ``awaitsConfirmation``.
   var decisions = DecisionForecast()
+
+  /// True if the rollback is held, but the user's own deadline is still further away than a hold's.
+  var isDeadlineFar = false
 
   var hasOfflineNodes = false
   var lacksQuorum = false
@@ -73,17 +76,35 @@ extension UnfinishedWork {
     self.init(kind: kind, state: state, description: "\(name) \(predicate)")
   }
 
-  /// Describes a job; `holdReasons` are those of its open change.
-  init(_ job: UnfinishedJob, holdReasons: [String]? = nil) {
-    if job.process != nil {
-      self.init(kind: .job, state: .running, description: "\(job)")
-    } else if let holdReasons {
-      self.init(
-        kind: .job, state: .held(reasons: holdReasons),
-        description: "\(job), and \(Self.hold(for: holdReasons))")
-    } else {
-      self.init(kind: .job, state: .stopped, description: "\(job)")
+  /// Describes work that is not confirmed, and whose deadline is `seconds` ahead.
+  init(_ kind: Kind, unconfirmedFor seconds: Int, holdReasons: [String]?, named name: String) {
+    let waiting = Self(kind, .waiting(seconds: seconds), named: name)
+    guard let holdReasons else {
+      self = waiting
+      return
     }
+    guard seconds > RollbackHold.lead else {
+      self.init(kind, .held(reasons: holdReasons), named: name)
+      return
+    }
+    self.init(
+      kind: kind, state: .held(reasons: holdReasons),
+      description: "\(waiting); at the moment \(Self.hold(for: holdReasons))", isDeadlineFar: true)
+  }
+
+  /// Describes a job; the other arguments are those of its open change, if that has a deadline.
+  init(_ job: UnfinishedJob, seconds: Int? = nil, holdReasons: [String]? = nil) {
+    var description = "\(job)"
+    if let seconds, seconds > (holdReasons == nil ? 0 : RollbackHold.lead) {
+      description += "; unless it is finished in \(seconds) s, its change will be rolled back"
+      isDeadlineFar = true
+    }
+    if let holdReasons {
+      description += "\(isDeadlineFar ? "; at the moment" : ", and") \(Self.hold(for: holdReasons))"
+    }
+    kind = .job
+    state = job.process != nil ? .running : holdReasons.map { .held(reasons: $0) } ?? .stopped
+    self.description = description
     isPastReturn = !job.canBeUndone
   }
 
@@ -94,11 +115,6 @@ extension UnfinishedWork {
 }
 
 extension UnfinishedWork.State {
-  /// Returns the state of a change that is not confirmed, and whose deadline is still ahead.
-  static func unconfirmed(seconds: Int, holdReasons: [String]?) -> Self {
-    holdReasons.map { .held(reasons: $0) } ?? .waiting(seconds: seconds)
-  }
-
   fileprivate var name: String {
     switch self {
     case .running: "running"

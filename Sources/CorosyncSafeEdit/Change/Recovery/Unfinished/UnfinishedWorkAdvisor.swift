@@ -45,7 +45,8 @@ package struct UnfinishedWorkAdvisor: Sendable {
     switch work.state {
     case .running where work.otherNode != nil, .waiting: nil
     case .running, .rollingBack: "wait for it to finish"
-    case .held: "once the fault is fixed, the change is rolled back automatically"
+    case .held where work.isDeadlineFar: nil
+    case .held: "a minute after that is over, the change is rolled back automatically"
     case .stopped where awaitsDaemon: "the steps can go on only while corosync is running"
     case .stopped: nil
     }
@@ -85,8 +86,13 @@ package struct UnfinishedWorkAdvisor: Sendable {
       diagnosis.place = CommandPlace(name: node, shell: nil)
       return [diagnosis]
     case .waiting: return confirmation + [rollback]
-    case .held where work.kind == .job: return waysToRecover.filter { $0.action != .undoSteps }
-    case .held: return confirmation
+    // A job stops the node that it has added, so only an offline node keeps it from going back.
+    case .held where work.kind == .job:
+      return waysToRecover.filter { $0.action != .undoSteps || !work.hasOfflineNodes }
+    case .held:
+      // The survivor of a pair can't confirm, and may get its quorum back with the old file.
+      let ways = confirmation + [rollback].filter { $0.condition == .offlineNodesAreOff }
+      return work.lacksQuorum ? ways + [WayOut(.diagnose)] : ways
     // Nothing shows if the guards that undo the earlier steps are still alive.
     case .rollingBack: return work.kind == .series ? [WayOut(.undoSteps, if: .noProgress)] : []
     case .stopped: return waysToRecover
@@ -98,13 +104,11 @@ package struct UnfinishedWorkAdvisor: Sendable {
   /// The way to confirm the change; empty if it would be refused.
   private var confirmation: [WayOut] {
     guard let overrides = work.decisions.overridesToConfirm else { return [] }
-    return [WayOut(confirmingDespite: overrides)]
+    return [WayOut(.confirm, despite: overrides)]
   }
 
-  private var rollback: WayOut {
-    var way = WayOut(.rollBack)
-    way.overrides = work.decisions.overridesToRollBack
-    return way
+  var rollback: WayOut {
+    WayOut(.rollBack, despite: work.decisions.overridesToRollBack)
   }
 
   // MARK: After a stop

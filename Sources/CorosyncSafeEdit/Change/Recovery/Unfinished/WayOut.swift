@@ -45,10 +45,10 @@ package struct WayOut: Hashable, Sendable {
     self.condition = condition
   }
 
-  /// Creates the way to confirm a change that has these objections.
-  init(confirmingDespite objections: [Objection]) {
+  /// Creates the way to confirm or roll back a change despite some objections.
+  init(_ action: Action, despite objections: [Objection]) {
     let mayHaveRival = objections.contains { $0.id == ExpectedVotesPreflight.otherPartition }
-    self.init(.confirm, if: mayHaveRival ? .offlineNodesAreOff : nil)
+    self.init(action, if: mayHaveRival ? .offlineNodesAreOff : nil)
     overrides = objections
   }
 
