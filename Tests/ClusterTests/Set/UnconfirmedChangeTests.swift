@@ -40,7 +40,7 @@ import Testing
     try lab.require("corosync-edit link add --network 10.10.1.0/24 \(Self.unconfirmed)")
     try lab.cut("dos", network: 0)
     try lab.require("until journalctl -t corosync-edit | grep -q held; do sleep 1; done")
-    let status = try lab.edit("status").output
+    let status = try lab.edit("status").errors
     #expect(status.contains(/rolled back in \d{3} s unless you confirm it; at the moment its/))
     #expect(!status.contains("rolled back automatically"), "\(status)")
 
@@ -56,10 +56,10 @@ import Testing
   @Test func theLogHasNoSecret() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }
-    let key = String(repeating: "secret", count: 30)
+    let key = String(repeating: "hush", count: 45)
     try lab.require("corosync-edit set totem.key \(key) --yes")
     let log = try lab.require("journalctl -t corosync-edit", on: "dos", prints: "wrote")
-    #expect(!log.contains("secret"), "\(log)")
+    #expect(!log.contains("hush"), "\(log)")
   }
 
   @Test func aNewMachineGetsNoFile() throws {
