@@ -11,8 +11,8 @@ struct SingleChange: UsesEditContext {
   /// The reason why the local copies of Proxmox VE can't be changed; nil if there is none.
   private let obstacle: Objection?
 
-  /// The copies that other nodes keep in place of the shared file, which the change replaces.
-  private let newerCopies: OtherNodesPreflight.NewerCopies
+  /// The copies that were edited on other nodes, which the change replaces.
+  private let editedCopies: OtherNodesPreflight.EditedCopies
 
   /// Returns the reason why the local copies of Proxmox VE can't be changed; nil if there is none.
   static func obstacle(in context: EditContext) throws(SafeEditError) -> ProxmoxFileChoice.Obstacle?
@@ -34,7 +34,7 @@ struct SingleChange: UsesEditContext {
     throws(SafeEditError) -> SingleChange
   {
     var context = context
-    var newerCopies = OtherNodesPreflight.NewerCopies()
+    var editedCopies = OtherNodesPreflight.EditedCopies()
     if let obstacle {
       try refuseIfLocalCopiesAreNeeded(in: context, because: obstacle.reason)
       var options = context.options
@@ -45,11 +45,11 @@ struct SingleChange: UsesEditContext {
       context.localNode.setup.changesOwnCopies && !context.perChange.role.isPreview
     if context.store.backend.distributes, !writesLocalCopies {
       // pmxcfs does not replace a local copy that has a higher `config_version` than the shared file.
-      newerCopies = try context.otherNodesPreflight.newerCopies()
-      let highest = newerCopies.copies.map(\.version).max() ?? 0
+      editedCopies = try context.otherNodesPreflight.editedCopies()
+      let highest = editedCopies.copies.map(\.version).max() ?? 0
       context = context.adjusting { $0.highestCopyVersion = highest }
     }
-    return SingleChange(context: context, obstacle: obstacle?.reason, newerCopies: newerCopies)
+    return SingleChange(context: context, obstacle: obstacle?.reason, editedCopies: editedCopies)
   }
 
   /// Throws if the change depends on the rollback that only the local copies can promise.
@@ -77,7 +77,7 @@ struct SingleChange: UsesEditContext {
   }
 
   /// The warnings about nodes of Proxmox VE whose local copies could not be read.
-  var warningsOfCopies: [String] { newerCopies.warnings }
+  var warningsOfCopies: [String] { editedCopies.warnings }
 
   /// Makes the new content, and checks it on this node.
   func prepare(_ request: EditRequest) throws(SafeEditError) -> PreparedEdit {
@@ -124,6 +124,8 @@ struct SingleChange: UsesEditContext {
   func write(
     _ edit: PreparedEdit, to files: any FilesToChange, _ request: EditRequest
   ) throws(SafeEditError) -> EditOutcome? {
+    // pmxcfs replaces these copies at once, and this program may not live to see that.
+    _ = saveCopies(replacedBy: edit)
     guard var change = try files.write(edit) else {
       observer.report(.startingOver)
       try files.waitForOtherChange()
@@ -150,13 +152,16 @@ struct SingleChange: UsesEditContext {
     return outcome
   }
 
-  /// Saves the copies that a change has replaced, and adds the warnings about its delivery.
+  /// Adds where the replaced copies are saved, and the warnings about the delivery of a change.
   func finish(_ outcome: EditOutcome) -> EditOutcome {
     let wasWritten = outcome.entry != nil
-    // A copy that equals the former shared file came from another change, and needs no saving.
-    let replaced =
-      wasWritten ? newerCopies.copies.filter { $0.copy != outcome.edit.snapshot.bytes } : []
-    let saved = replaced.compactMap(context.copies().keep)
+    let saved = wasWritten ? saveCopies(replacedBy: outcome.edit) : []
     return outcome.adding(saved + warningsOfCopies + outcome.edit.delivery.warnings)
+  }
+
+  /// Saves the edited copies of other nodes, unless that is done; returns a message for each.
+  private func saveCopies(replacedBy edit: PreparedEdit) -> [String] {
+    // A copy that equals the former shared file came from another change, and needs no saving.
+    editedCopies.copies.filter { $0.copy != edit.snapshot.bytes }.compactMap(context.copies().keep)
   }
 }

@@ -13,23 +13,23 @@ struct OtherNodesPreflight: ReadsLocalNode {
   let forced: Set<CheckName>
   let leavesOthers: Bool
 
-  /// The newer copies that other nodes would keep in place of the shared file.
-  struct NewerCopies {
+  /// The copies of other nodes that are more than an earlier state of the shared file.
+  struct EditedCopies {
     var copies: [ProxmoxCopyFault] = []
 
     /// A warning for each node that could not be asked.
     var warnings: [String] = []
   }
 
-  func newerCopies() throws(SafeEditError) -> NewerCopies {
+  func editedCopies() throws(SafeEditError) -> EditedCopies {
     guard store.backend.distributes, copies.reach != nil, let state = try clusterState() else {
-      return NewerCopies()
+      return EditedCopies()
     }
     let live = try liveConfiguration()
     let (faults, missing) = copies.faultsOfOthers(
       besides: live, of: state.joinedIDs.subtracting([state.localNode]))
-    return NewerCopies(
-      copies: faults.filter(\.isNewer),
+    return EditedCopies(
+      copies: faults.filter(\.isEdited),
       warnings: missing.map { warning($0, about: "its local copy") }
     )
   }

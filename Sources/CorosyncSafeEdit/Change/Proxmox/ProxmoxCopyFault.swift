@@ -19,5 +19,8 @@ struct ProxmoxCopyFault {
   /// copy.
   var isNewer = false
 
+  /// True if the copy has at least the `config_version` of the shared file, and so never came from it.
+  var isEdited = false
+
   var message: String { "\(reason); \(advice)" }
 }

@@ -121,7 +121,7 @@ struct ProxmoxFileCopies: ReadsLocalNode {
     return ProxmoxCopyFault(
       node: node, reason: "\(name) \(difference)\(startFault)",
       advice: "to repair: \(here: "corosync-edit doctor --fix")",
-      version: version, copy: copy, isNewer: isNewer)
+      version: version, copy: copy, isNewer: isNewer, isEdited: version >= shared)
   }
 
   /// Returns the reason why corosync would not start with a content, as the end of a clause; empty
@@ -210,7 +210,8 @@ struct ProxmoxFileCopies: ReadsLocalNode {
   ) throws(StoreError) -> String {
     let kept = FilePath("\(path.string).\(version)-\(Checksum(bytes).text.prefix(8))")
     do {
-      try ConfigurationFile.make(kept, with: bytes, permissions: 0o600)
+      try ConfigurationFile.make(
+        kept, with: bytes, permissions: 0o600, fileSystem: store.journal.directory.fileSystem)
     } catch {
       // The name contains a checksum, so this content has been saved before.
       guard case .call(let failure) = error, failure.errno == .fileExists else { throw error }
