@@ -49,7 +49,11 @@ struct ChangePipeline: UsesEditContext {
       if origin == .user { try confirmation.ask(about: plan) }
       if let reason = observer.interruption { throw .interrupted(reason) }
 
-      // 5. Run, unless another program was faster.
+      // 5. Run, unless another program was faster. A job may have begun during the question, or
+      // during an earlier attempt.
+      if origin == .user, renumbering == nil, !perChange.acceptsDifferentFiles {
+        try refuseDuringJob()
+      }
       try restarts?.run(before: plan)
       if let file = try nodes.run(plan) { return (plan, file) }
       attempt.startOver(after: nodes.situation)

@@ -82,7 +82,10 @@ struct RestartClusterJob: Job {
 
   func summaryOfUndoing(_ context: JobContext) -> String? {
     // The rollback of a new file leaves all machines as they were, which needs no summary.
-    if replacesFile { return nil }
+    if replacesFile {
+      let isChangedByOthers = (try? otherFiles(context))?.isEmpty == false
+      return isChangedByOthers ? "all nodes are running again, with someone else's file" : nil
+    }
     guard let hasFormerFile = try? hasFormerFile(context) else {
       return "all nodes were started again, but their files could not be read afterwards"
     }
