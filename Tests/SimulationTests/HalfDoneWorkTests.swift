@@ -67,12 +67,13 @@ import Testing
 
   // MARK: The steps of jobs
 
-  @Test func `nothing is undone on a new node that can't be reached`() {
+  @Test func `a new member that can't be reached stays a member until the user decides`() {
     Cluster.run(machines: 4, members: 3) { cluster in
       let add = "node add node4 --addr 10.0.0.4 --start"
       let reply = cluster.type(add, atStep: 5) { $0.setSSH(3, works: false) }
       #expect(reply.status == 5, "\(reply)")
-      #expect(reply.resultsOfUndo[4] == "failed" && reply.resultsOfUndo[5] == nil, "\(reply)")
+      #expect(reply.resultsOfUndo.isEmpty, "\(reply)")
+      #expect(cluster.world.state.withLock { $0.nodes[0].corosync.members.count } == 4)
       #expect(!reply.output.contains("keep node4 in the file (done)"), "\(reply)")
       #expect(reply.output.contains("enable corosync at boot (not done)"), "\(reply)")
 

@@ -45,8 +45,11 @@ struct JobUndoCheck {
     let former = change.contents.prefix(1).map { editor.configuration(Array($0)) }
     var harm = RollbackJudge(localNode: editor.localNode, live: live, contents: former)
       .harm(in: state)
-    // The job stops the machines that it has added.
-    harm.losses.removeAll { $0.id == RuleID.memberRemoved.rawValue }
+    // The job stops the machines that it has added, but one that it can't reach would run on alone.
+    let joined = context.outsiders.filter { state.joinedIDs.contains(NodeID(rawValue: $0.id)) }
+    if context.connect(joined).isEmpty {
+      harm.losses.removeAll { $0.id == RuleID.memberRemoved.rawValue }
+    }
     try refusing(harm.refuse(unlessForced: editor.perChange.forced))
   }
 
