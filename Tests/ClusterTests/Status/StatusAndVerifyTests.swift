@@ -147,7 +147,7 @@ extension ClusterTests {
     /// The daemon stores these keys, but nothing reads them.
     @Test(arguments: ["amf.mode", "stray", "pload.count"])
     func aKeyThatNothingReadsHoldsUpNoChange(key: String) throws {
-      let set = try lab.edit("set", key, "7", "--yes")
+      let set = try lab.edit("set", key, "7", "--yes", "--force", "key-not-read")
       #expect(set.status == 0, "\(set)")
       #expect(try lab.edit("verify").status == 0)
       let unset = try lab.edit("unset", key, "--yes")

@@ -47,6 +47,7 @@ extension World.State {
   mutating func recordWrite(of bytes: [UInt8], on node: Int) {
     observeLosses()
     let isRollback = isFormerContent(bytes, of: node)
+    if isRollback { tell("node \(node + 1) writes its rollback file") }
     let isVerified = !deadlines(on: node).isEmpty
     // A rollback that a failure has prompted by itself can't have come too late for that failure.
     let isPrompted = isRollback && (losses.disturbances > 1 || hasDeadlinePassed(on: node))
