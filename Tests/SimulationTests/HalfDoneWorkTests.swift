@@ -124,7 +124,7 @@ extension HalfDoneWorkTests {
     let director: Int
     let file: String
 
-    static func run(machines count: Int = 3, members: Int? = nil, _ body: (Cluster) -> Void) {
+    static func run(machines count: Int = 3, members: Int? = nil, isOnPmxcfs: Bool = false, _ body: (Cluster) -> Void) {
       let members = members ?? count
       let file = Simulation.content(nodes: members)
         .replacing("cipher: none", with: "cipher: aes256")
@@ -135,6 +135,7 @@ extension HalfDoneWorkTests {
           state.networks = Networks()
           state.site = Site(machines: state.nodes.indices.map(machine))
           for node in state.nodes.dropFirst(members) { try? node.files.removeFile(Node.file) }
+          if isOnPmxcfs { state.installProxmox() }
           for node in state.nodes.prefix(members) {
             node.files.put(Node.key, BrokenCluster.rightKey, permissions: 0o400)
             state.startCorosync(node.number)

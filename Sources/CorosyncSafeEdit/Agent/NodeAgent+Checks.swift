@@ -5,19 +5,22 @@ import FoundationEssentials
 
 /// The requests that come before anything is written.
 extension NodeAgent {
-  /// Returns the node's file and its records, and keeps the file as the base of the next change.
-  ///
-  /// Unless `isDryRun` is true, first takes care of changes that dead programs have left.
-  func look(isDryRun: Bool) throws -> NodeFileAndOpenChanges {
+  /// Takes care of the changes that dead programs have left.
+  func settle() throws {
     let editor = live.editor()
-    let open = try editor.openEntries().first(where: \.isOfAllNodes)
-    if !isDryRun {
-      if let open {
-        try watch(over: open.id)
-      } else {
-        try ChangeRecovery(context: editor.context).finishOpenChanges()
-      }
+    if let open = try editor.openEntries().first(where: \.isOfAllNodes) {
+      try watch(over: open.id)
+    } else {
+      try ChangeRecovery(context: editor.context).finishOpenChanges()
     }
+    // This closes the records of series that are over.
+    _ = try editor.openSeries()
+  }
+
+  /// Returns the node's file and its records, and keeps the file as the base of the next change.
+  func read() throws -> NodeFileAndOpenChanges {
+    let editor = reader
+    let open = try editor.openEntries().first(where: \.isOfAllNodes)
     let snapshot = try store.read()
     self.snapshot = snapshot
     let entries = try live.store.journal.list().entries

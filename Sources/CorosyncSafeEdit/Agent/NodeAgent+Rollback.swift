@@ -19,7 +19,7 @@ extension NodeAgent {
 
   /// Returns what the rollback of this node's unfinished change or series would cost.
   func rollbackHarm() throws -> RollbackHarm {
-    let editor = editor()
+    let editor = reader
     let open = try staged?.held.entry ?? editor.openEntries().first(where: \.isOfAllNodes)
     if let open {
       let state = try cluster.state(within: .seconds(2))

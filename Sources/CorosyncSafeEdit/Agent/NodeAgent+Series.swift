@@ -4,7 +4,7 @@ import FoundationEssentials
 
 extension NodeAgent {
   func openSeries() throws -> ReportedOpenSeries? {
-    guard let series = try editor().openSeries().first else { return nil }
+    guard let series = try reader.openSeries().first else { return nil }
     return ReportedOpenSeries(
       id: "\(series.id)", purpose: series.plan.purpose,
       isHeld: try live.store.journal.isHeldByLivingProcess(series))

@@ -51,7 +51,7 @@ package final class NodeAgent {
   var clock: any StoreClock { live.store.clock }
   let advice: MessageAdvice
 
-  /// The file as the last `look` has read it, which the next change replaces.
+  /// The file as it was last read, which the next change replaces.
   var snapshot: Snapshot?
 
   /// True if this agent has recorded a series of changes.
@@ -213,8 +213,11 @@ package final class NodeAgent {
   private func answer(to task: NodeTask) throws -> NodeAnswer {
     try refuseAfterSignal(task)
     switch task {
-    case .look(_, onlyRollbackHarm: true): return .rollbackHarm(try rollbackHarm())
-    case .look(let isDryRun, _): return .view(try look(isDryRun: isDryRun == true))
+    case .read: return .view(try read())
+    case .settle:
+      try settle()
+      return .view(try read())
+    case .judgeRollback: return .rollbackHarm(try rollbackHarm())
     case .sendKey:
       guard let path = editor().configuration(try store.read().bytes).keyPath else {
         throw NodeRefusal("its configuration uses no key file")
@@ -240,6 +243,7 @@ package final class NodeAgent {
       }
       var sight = NodeSight(running)
       sight.pmxcfsFault = editor().ownPmxcfsFault()
+      sight.unattendedChange = try reader.unattendedChange()
       return .sight(sight)
     // This request only asks whether a command is at work on this machine.
     case .machine(.look(_, _, onlyTurn: true), _):
@@ -290,6 +294,8 @@ package final class NodeAgent {
     guard let staged else { throw NodeRefusal("no change is in progress there") }
     return staged
   }
+
+  var reader: SafeEditor { live.editor().reader }
 
   func editor(forcing forced: [String] = [], timeLimit: Duration = LocalDaemonProcess.askLimit)
     -> SafeEditor

@@ -294,6 +294,13 @@ extension SafeEditor {
 // MARK: For jobs and commands
 
 extension SafeEditor {
+  /// This editor for reading: it starts no guard, and closes not even the record of an ended series.
+  var reader: SafeEditor {
+    var options = options
+    options.isDryRun = true
+    return SafeEditor(context.with(options: options))
+  }
+
   /// Returns the change that ``decide(_:)`` would be about; throws if a job is in its way.
   package func changeAwaitingDecision() throws(SafeEditError) -> JournalEntry? {
     try refuseDuringJob()

@@ -462,7 +462,7 @@ extension ChangeOfAllNodes {
     let oldVersion = edit.live.configVersion ?? 0
     let runningOld = state.joined.filter { $0.configVersion == oldVersion }.map(\.id)
     guard Set(group.map(\.node)).isSubset(of: runningOld) else { return false }
-    return group.ask(.look(), within: Self.stepLimit).allSatisfy { _, answer in
+    return group.ask(.read, within: Self.stepLimit).allSatisfy { _, answer in
       guard let file = answer.view?.file else { return false }
       return file.elementsEqual(edit.snapshot.bytes)
     }

@@ -26,13 +26,13 @@ struct FilesAfterFailure {
     reach: NodeReach?
   ) -> FilesAfterFailure {
     let journal = localNode.store.journal
-    let answers = group.ask(.look(), within: .seconds(5))
+    let answers = group.ask(.settle, within: .seconds(5))
     let lost = Set(answers.filter { $0.answer.view == nil }.map(\.node.node))
     var again: [(node: NodeConnection, answer: NodeAnswer)] = []
     if !lost.isEmpty, let reach, let local = edit.state?.localNode {
       let nodes = edit.live.nodes(in: lost)
       again = reach.connect(to: nodes, from: local, state: journal.directory.path).group
-        .ask(.look(), within: .seconds(15))
+        .ask(.settle, within: .seconds(15))
     }
     let reports = answers.map { node, answer in
       let second = again.first { $0.node.node == node.node }?.answer

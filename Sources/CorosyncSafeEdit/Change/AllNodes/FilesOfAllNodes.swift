@@ -203,7 +203,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       return false
     }
     // If this program was stopped meanwhile, a node may have given the change up.
-    let isComplete = group.ask(.look(), within: limit).allSatisfy {
+    let isComplete = group.ask(.read, within: limit).allSatisfy {
       $0.answer.view?.open?.entry == id.description
     }
     if !isComplete { closeRecords() }

@@ -96,7 +96,7 @@ struct ForcedConfirmation: ReadsLocalNode {
     let new = try rethrowing(store.journal.content(.new, of: entry))
     var lagging: NodeConnection?
     _ = clock.poll(every: .milliseconds(200), within: .seconds(5)) { () -> Bool? in
-      let views = group.ask(.look(isDryRun: true), within: .seconds(20))
+      let views = group.ask(.read, within: .seconds(20))
       lagging =
         views.first { _, answer in
           guard let view = answer.view else { return true }

@@ -161,7 +161,7 @@ struct OpenChangeWait: ReadsLocalNode {
   private func look(at group: [NodeConnection]) throws(SafeEditError) -> [NodeFileAndOpenChanges] {
     var views: [(node: NodeConnection, view: NodeFileAndOpenChanges)] = []
     let answerLimit = limit + .seconds(10)
-    for (node, answer) in group.ask(.look(isDryRun: isDryRun), within: answerLimit) {
+    for (node, answer) in group.ask(isDryRun ? .read : .settle, within: answerLimit) {
       guard case .view(let view) = answer else {
         throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.busyMessage)
       }

@@ -31,8 +31,7 @@ struct OtherMemberReader: ReadsLocalNode {
 
   /// Returns the other members' files and states, and the nodes that can't be reached.
   ///
-  /// With `seesCluster`, each member also reports the cluster as it sees it. Without it, the
-  /// members only send their files, and leave their unfinished changes as they are.
+  /// With `seesCluster`, each member also reports the cluster as it sees it. Nothing is changed.
   func states(
     seesCluster: Bool = true
   ) throws(SafeEditError) -> (nodes: [OtherNode], missing: [UnreachableNode]) {
@@ -43,7 +42,7 @@ struct OtherMemberReader: ReadsLocalNode {
       return ([], [])
     }
     let own = try liveConfiguration()
-    let views = group.ask(.look(isDryRun: !seesCluster), within: .seconds(30))
+    let views = group.ask(.read, within: .seconds(30))
     let sights = seesCluster ? group.ask(.verify, within: .seconds(30)).map(\.answer) : []
     reach?.keep(group)
 
@@ -162,7 +161,7 @@ struct OtherMemberReader: ReadsLocalNode {
       if let reason = answer.refusal { throw .nodeRefused(name, reason: reason) }
       return answer
     }
-    guard case .view(let view) = try ask(.look()) else {
+    guard case .view(let view) = try ask(.read) else {
       throw .nodeRefused(name, reason: NodeAnswer.makesNoSense)
     }
     guard withKey, case .key(let key) = try ask(.sendKey) else { return (Array(view.file), nil) }

@@ -93,7 +93,7 @@ final class MissedDecisionInquiry: ReadsLocalNode {
     let reached = reach.connect(
       to: new.nodes(in: others.subtracting([state.localNode])), from: state.localNode,
       state: store.journal.directory.path)
-    let views = reached.group.ask(.look(isDryRun: true), within: .seconds(5))
+    let views = reached.group.ask(.read, within: .seconds(5))
       .compactMap(\.answer.view)
 
     let id = entry.id.description

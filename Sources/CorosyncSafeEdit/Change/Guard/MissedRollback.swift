@@ -32,7 +32,7 @@ struct MissedRollback: ReadsLocalNode {
     let nodes = others.map { reach.destination(of: $0) }
     let group = reach.connect(to: nodes, from: nil, state: store.journal.directory.path)
       .compactMap { try? $0.get() }
-    return group.ask(.look(isDryRun: true), within: .seconds(5)).contains {
+    return group.ask(.read, within: .seconds(5)).contains {
       $0.answer.view?.file.elementsEqual(rollback) == true
     }
   }

@@ -45,7 +45,7 @@ struct UnheardRollbackSearch: ReadsLocalNode {
     let missing = new.nodes(in: entry.nodes.subtracting(state.joinedIDs))
     let reached = reach.connect(
       to: missing, from: state.localNode, state: store.journal.directory.path)
-    return reached.group.ask(.look(), within: .seconds(5)).contains {
+    return reached.group.ask(.settle, within: .seconds(5)).contains {
       $0.answer.view?.file.elementsEqual(rollback) == true
     }
   }

@@ -29,8 +29,7 @@ extension [NodeConnection] {
     -> [(node: NodeConnection, harm: RollbackHarm)]
   {
     let start = clock.uptime()
-    let request = NodeTask.look(isDryRun: true, onlyRollbackHarm: true)
-    let answers = ask(request, within: patience + RollbackHarm.timeToJudge) { _ in
+    let answers = ask(.judgeRollback, within: patience + RollbackHarm.timeToJudge) { _ in
       clock.uptime() - start > patience
     }
     return answers.compactMap { node, answer in

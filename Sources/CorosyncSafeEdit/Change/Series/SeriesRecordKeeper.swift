@@ -185,7 +185,7 @@ struct SeriesRecordKeeper: ReadsLocalNode {
     if let (group, missing) = try members.connect(in: state, besides: state.localNode),
       missing.isEmpty
     {
-      let views = group.ask(.look(isDryRun: isDryRun), within: .seconds(30))
+      let views = group.ask(isDryRun ? .read : .settle, within: .seconds(30))
       members.reach?.keep(group)
       let holder = views.first { $0.answer.view?.series?.isHeld == true }
       if let holder { return (node: holder.node.label, isCertain: true) }

@@ -5,7 +5,7 @@ import SystemPackage
 extension SafeEditor {
   /// Checks that the cluster runs the file, and that all members have the same file.
   ///
-  /// No job may be unfinished, no change in several steps may have stopped partway, and no rollback
+  /// No job may be unfinished, no change may have stopped partway or lack its guard, and no rollback
   /// may be held. On Proxmox VE, the pmxcfs of each member must be in the cluster, too.
   ///
   /// The other nodes are asked only if ``EditOptions/reach`` is set; a member that does not answer
@@ -18,10 +18,10 @@ extension SafeEditor {
     report.problems += links.problems
     report.linksNotChecked = links.unchecked
     if options.reach != nil { report.problems += problemsOfUncheckedMembers(in: report) }
-    report.unfinishedWork = try unfinishedWork()
+    report.unfinishedWork = try reader.unfinishedWork()
+    report.problems.insert(contentsOf: try unattendedChanges(besides: report.others), at: 0)
     // A series that is a step of a job is covered by that job.
-    let hasUnfinishedJob = report.problems.contains { $0.kind == .unfinishedJob }
-    if hasUnfinishedJob { return report }
+    if report.unfinishedWork?.kind == .job { return report }
     if let work = report.unfinishedWork, work.holdReasons != nil || work.state == .rollingBack {
       report.problems.insert(
         VerifyReport.Problem(kind: .unfinishedJob, description: "\(work)"), at: 0)
@@ -31,6 +31,23 @@ extension SafeEditor {
       others: report.others, areAllAsked: report.notAsked.isEmpty, at: clock.now())
     if let series { report.problems.insert(series, at: 0) }
     return report
+  }
+
+  /// Returns a problem for each node with an open change on which no program is working.
+  private func unattendedChanges(besides others: [OtherNode]) throws(SafeEditError)
+    -> [VerifyReport.Problem]
+  {
+    func problem(_ change: String, on node: String?) -> VerifyReport.Problem {
+      let recover = WayOut(.settle).plainCommand
+      let advice =
+        node.map { CommandPlace(name: $0, shell: nil).advice(toRun: recover) } ?? "run: \(here: recover)"
+      let place = node.map { " on \(escaped($0))" } ?? ""
+      return VerifyReport.Problem(
+        kind: .unfinishedJob, node: node,
+        description: "change \(escaped(change)) was left unfinished\(place); \(advice)")
+    }
+    if let own = try unattendedChange() { return [problem(own, on: nil)] }
+    return others.compactMap { other in other.sight?.unattendedChange.map { problem($0, on: other.label) } }
   }
 
   /// Checks the file and corosync on all members, but nothing that runs on top of them.

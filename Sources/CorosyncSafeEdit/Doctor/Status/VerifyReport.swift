@@ -17,7 +17,7 @@ public struct VerifyReport: Sendable, Encodable {
       case runningState
       /// A node has another file or key file.
       case otherFile
-      /// A job has begun and has not ended, a change in several steps has stopped partway, or the
+      /// A job has begun and has not ended, a change has stopped partway, or the
       /// rollback of an unconfirmed change is held.
       case unfinishedJob
       /// A member could not be asked for its files or its links.

@@ -40,7 +40,7 @@ extension MachineDiagnostics {
     guard let entry = try store.openEntries().first else { return nil }
     let isWorkedOn = try store.journal.isHeldOrTakenOver(entry, clock: store.clock)
     let now = store.clock.now()
-    let work = entry.awaitsConfirmation(at: now) ? reader(of: live).unconfirmedWork(entry) : nil
+    let work = entry.awaitsConfirmation(at: now) ? live.editor().reader.unconfirmedWork(entry) : nil
     return OpenChange(
       id: entry.id.description, isWorkedOn: isWorkedOn,
       secondsToConfirm: entry.secondsToConfirm(at: now), holdReasons: work?.holdReasons,
@@ -50,16 +50,10 @@ extension MachineDiagnostics {
 
   private static func openSeries(of live: StoreAndDaemon) throws -> OpenSeries? {
     if try live.store.journal.openSeries(of: live.store.file.realPath).isEmpty { return nil }
-    guard let work = try reader(of: live).unfinishedSeries() else { return nil }
+    guard let work = try live.editor().reader.unfinishedSeries() else { return nil }
     let isOwn = work.otherNode == nil
     return OpenSeries(
       description: work.description, isWorkedOn: isOwn && work.state == .running, isOwn: isOwn,
       isRollingBack: work.state == .rollingBack ? true : nil)
-  }
-
-  private static func reader(of live: StoreAndDaemon) -> SafeEditor {
-    var options = EditOptions()
-    options.isDryRun = true
-    return live.editor(options)
   }
 }

@@ -24,4 +24,7 @@ public struct NodeSight: Codable, Hashable, Sendable {
 
   /// The reason why the node's pmxcfs is not in the cluster, as one clause; nil if none is known.
   var pmxcfsFault: String?
+
+  /// The name of an open change on which no program is working on the node.
+  var unattendedChange: String?
 }

@@ -5,12 +5,12 @@ import FoundationEssentials
 ///
 /// The names of the cases and of their values are part of the protocol.
 indirect enum NodeTask: Codable, Hashable, Sendable {
-  /// Send the node's file, with its record of changes.
-  ///
-  /// Unless `isDryRun` is true, the node first takes care of changes that dead programs have left.
-  /// With `onlyRollbackHarm`, it sends the ``RollbackHarm`` of its unfinished change instead. That is
-  /// no request of its own, because an earlier agent would exit over it.
-  case look(isDryRun: Bool? = nil, onlyRollbackHarm: Bool? = nil)
+  /// Send the node's file, with its record of changes; this changes nothing.
+  case read
+  /// Take care of the changes that dead programs have left, and then answer as to ``read``.
+  case settle
+  /// Send the ``RollbackHarm`` of the node's unfinished change.
+  case judgeRollback
   /// Send the key file that the node's configuration uses.
   case sendKey
   /// Send the keys that the node's daemon has loaded.

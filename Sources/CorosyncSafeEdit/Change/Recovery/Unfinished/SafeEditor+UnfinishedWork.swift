@@ -29,6 +29,17 @@ extension SafeEditor {
     return work
   }
 
+  /// Returns the name of an open change on which neither its program nor a guard is working.
+  func unattendedChange() throws(SafeEditError) -> String? {
+    let journal = store.journal
+    guard let entry = try rethrowing(store.openEntries()).first,
+      try !rethrowing(journal.isHeldOrTakenOver(entry, clock: clock)),
+      // Its program may have closed it since.
+      try rethrowing(journal.entry(entry.id)).isOpen
+    else { return nil }
+    return store.name(ofChange: entry.id)
+  }
+
   /// Describes a change that waits for confirmation, or whose rollback is held.
   func unconfirmedWork(_ entry: JournalEntry) -> UnfinishedWork {
     let seconds = entry.secondsToConfirm(at: clock.now()) ?? 0
