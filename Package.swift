@@ -7,9 +7,7 @@ let package = Package(
   products: [
     .library(
       name: "CorosyncConf",
-      targets: [
-        "CorosyncConf", "CorosyncDrawing", "CorosyncLint", "CorosyncReport", "CorosyncStore",
-      ]),
+      targets: ["CorosyncConf", "CorosyncReport", "CorosyncStore"]),
     .library(
       name: "CorosyncSafeEdit",
       targets: ["CorosyncConf", "CorosyncRuntime", "CorosyncSafeEdit", "CorosyncStore"]),
@@ -51,14 +49,6 @@ let package = Package(
         "TestSupport", .product(name: "SystemPackage", package: "swift-system"),
       ],
       exclude: ["Drawing/Golden", "Lint/Golden"]),
-
-    // Former names of CorosyncReport, for programs that import them.
-    .target(
-      name: "CorosyncDrawing", dependencies: ["CorosyncReport"],
-      path: "Sources/FormerNames/CorosyncDrawing"),
-    .target(
-      name: "CorosyncLint", dependencies: ["CorosyncReport"],
-      path: "Sources/FormerNames/CorosyncLint"),
 
     // MARK: The file, from C and Python
 
@@ -169,7 +159,7 @@ let package = Package(
     .testTarget(
       name: "DocumentationTests",
       dependencies: [
-        "CorosyncConf", "CorosyncDrawing", "CorosyncLint", "CorosyncReport", "CorosyncRuntime",
+        "CorosyncConf", "CorosyncReport", "CorosyncRuntime",
         "CorosyncSafeEdit", "CorosyncStore", "TestSupport", "check-file", "corosync-edit",
         "list-nodes", "move-link", "read-token", "set-token", "set-value",
         .product(name: "SystemPackage", package: "swift-system"),

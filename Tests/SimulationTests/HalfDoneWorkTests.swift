@@ -124,7 +124,10 @@ extension HalfDoneWorkTests {
     let director: Int
     let file: String
 
-    static func run(machines count: Int = 3, members: Int? = nil, isOnPmxcfs: Bool = false, _ body: (Cluster) -> Void) {
+    static func run(
+      machines count: Int = 3, members: Int? = nil, isOnPmxcfs: Bool = false,
+      _ body: (Cluster) -> Void
+    ) {
       let members = members ?? count
       let file = Simulation.content(nodes: members)
         .replacing("cipher: none", with: "cipher: aes256")

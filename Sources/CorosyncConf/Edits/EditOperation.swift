@@ -10,17 +10,6 @@ public protocol EditOperation: Sendable {
 }
 
 extension EditOperation {
-  /// Returns `document` with the change and the next `config_version`.
-  ///
-  /// `config_version` rises even if the change alters nothing. In that case
-  /// ``Document/change(_:)-(EditOperation...)`` keeps the file as it is.
-  ///
-  /// Throws ``EditError`` if the change can't be made or `config_version` can't rise.
-  @available(*, deprecated, message: "use document.change(_:), which keeps an unchanged file")
-  public func nextVersion(of document: Document) throws(EditError) -> Document {
-    try applyRaisingVersion(to: document)
-  }
-
   /// Returns `document` with the change and the next `config_version`, even if nothing else changes.
   package func applyRaisingVersion(to document: Document) throws(EditError) -> Document {
     let old = Configuration(document)

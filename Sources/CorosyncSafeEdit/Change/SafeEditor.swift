@@ -205,16 +205,6 @@ extension SafeEditor {
       throw .interrupted("the observer has declined to \(title)")
     }
   }
-
-  /// The former name of ``unconfirmedEntry()``.
-  @available(*, deprecated, renamed: "unconfirmedEntry()")
-  public func entryWaitingForWord() throws(SafeEditError) -> JournalEntry? {
-    try unconfirmedEntry()
-  }
-
-  /// The former name of ``decide(_:)``.
-  @available(*, deprecated, renamed: "decide(_:)")
-  public func say(_ word: UserDecision) throws(SafeEditError) -> JournalEntry? { try decide(word) }
 }
 
 // MARK: The cluster and its nodes

@@ -1,9 +1,5 @@
 import SystemPackage
 
-/// The former name of ``UserDecision``.
-@available(*, deprecated, renamed: "UserDecision")
-public typealias PersonsWord = UserDecision
-
 /// A user's decision about a change that waits for confirmation.
 public enum UserDecision: Codable, Hashable, Sendable {
   /// Step 1 of a confirmation: the user wants to keep the change, but it can still be rolled back.
@@ -53,12 +49,4 @@ extension Journal {
   public func forgetDecision(for id: EntryID) {
     try? fileSystem.removeFile(path(of: id).appending(JournalEntryFileNames.decision))
   }
-
-  /// The former name of ``decision(for:)``.
-  @available(*, deprecated, renamed: "decision(for:)")
-  public func word(for id: EntryID) -> UserDecision? { decision(for: id) }
-
-  /// The former name of ``forgetDecision(for:)``.
-  @available(*, deprecated, renamed: "forgetDecision(for:)")
-  public func forgetWord(for id: EntryID) { forgetDecision(for: id) }
 }

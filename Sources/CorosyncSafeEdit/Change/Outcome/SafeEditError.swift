@@ -113,10 +113,6 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
     }
   }
 
-  /// The former name of ``seriesProgress``.
-  @available(*, deprecated, renamed: "seriesProgress")
-  public var standing: String { seriesProgress }
-
   /// The place where a series of changes stopped, as one clause; empty for other errors.
   public var seriesProgress: String {
     if case .seriesElsewhere(let series, let node) = self {

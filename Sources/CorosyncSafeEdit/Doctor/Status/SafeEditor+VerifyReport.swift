@@ -40,14 +40,17 @@ extension SafeEditor {
     func problem(_ change: String, on node: String?) -> VerifyReport.Problem {
       let recover = WayOut(.settle).plainCommand
       let advice =
-        node.map { CommandPlace(name: $0, shell: nil).advice(toRun: recover) } ?? "run: \(here: recover)"
+        node.map { CommandPlace(name: $0, shell: nil).advice(toRun: recover) }
+        ?? "run: \(here: recover)"
       let place = node.map { " on \(escaped($0))" } ?? ""
       return VerifyReport.Problem(
         kind: .unfinishedJob, node: node,
         description: "change \(escaped(change)) was left unfinished\(place); \(advice)")
     }
     if let own = try unattendedChange() { return [problem(own, on: nil)] }
-    return others.compactMap { other in other.sight?.unattendedChange.map { problem($0, on: other.label) } }
+    return others.compactMap { other in
+      other.sight?.unattendedChange.map { problem($0, on: other.label) }
+    }
   }
 
   /// Checks the file and corosync on all members, but nothing that runs on top of them.

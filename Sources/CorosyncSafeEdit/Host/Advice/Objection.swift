@@ -136,7 +136,3 @@ extension Objection: Codable {
     try fields.encodeIfPresent(key, forKey: .key)
   }
 }
-
-/// The former name of ``Objection``.
-@available(*, deprecated, renamed: "Objection")
-public typealias NodeFinding = Objection

@@ -15,7 +15,9 @@ extension NodeTask {
 
   private var readsState: Bool {
     switch self {
-    case .read, .settle, .judgeRollback, .verify, .machine(.look, _), .machine(.repair(.readFacts), _): true
+    case .read, .settle, .judgeRollback, .verify, .machine(.look, _),
+      .machine(.repair(.readFacts), _):
+      true
     default: false
     }
   }

@@ -1,2 +1,0 @@
-// `import CorosyncDrawing` still works. New programs import CorosyncReport, which has all of it.
-@_exported public import CorosyncReport

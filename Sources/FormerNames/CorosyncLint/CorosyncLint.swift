@@ -1,2 +1,0 @@
-// `import CorosyncLint` still works. New programs import CorosyncReport, which has all of it.
-@_exported public import CorosyncReport
