@@ -33,12 +33,8 @@ struct JobReporter {
   }
 
   /// Sets up the runner of a job that changes the running cluster of the target file.
-  ///
-  /// `isHere` is true if the user gave `--here`, which is refused if there are other nodes.
-  init(
-    _ job: some JobOptionsProtocol, _ target: TargetFile, isHere: Bool = false
-  ) throws {
-    try target.requireAllNodes(isHere: isHere)
+  init(_ job: some JobOptionsProtocol, _ target: TargetFile) throws {
+    try target.requireAllNodes()
     try self.init(
       EditOptions(job, target.console), target.files, target.console, isConfirmed: job.yes)
   }

@@ -128,17 +128,13 @@ final class TargetFile: Sendable {
   }
 
   /// Throws unless the command can reach all members of a running cluster, as a job must.
-  ///
-  /// `isHere` is true if the user gave `--here`.
-  func requireAllNodes(isHere: Bool = false) throws {
+  func requireAllNodes() throws {
     if let reason = reasonForNoCluster {
       throw CommandError(.daemon, reason, hints: ["run this on a member of the cluster"])
     }
-    let isSSHForbidden = isHere || NodeReach.isSwitchedOff
-    if isSSHForbidden, try configuration().nodes.count > 1 {
+    if NodeReach.isSwitchedOff, try configuration().nodes.count > 1 {
       throw CommandError(
-        .refused, "this command needs all nodes", hints: ["leave out --here and COROSYNC_EDIT_HERE"]
-      )
+        .refused, "this command needs all nodes", hints: ["unset COROSYNC_EDIT_HERE"])
     }
   }
 

@@ -80,9 +80,13 @@ struct ChangeOptions: ParsableArguments {
 extension ChangeOptions {
   /// Refuses the options that would keep a job from changing all machines.
   func refuseForJob(_ job: String = "this command") throws {
-    try ObsoleteJobOptions.refuse(
-      noReload: noReload, output: output != nil, confirmWithin: confirmWithin != nil,
-      here: nodes.here, by: job)
+    let options = [
+      ("--no-reload", noReload), ("--output", output != nil),
+      ("--confirm-within", confirmWithin != nil), ("--here", nodes.here),
+    ]
+    if let (option, _) = options.first(where: \.1) {
+      throw ValidationError("\(job) changes all machines at once, and takes no \(option)")
+    }
   }
 
   /// Refuses `--confirm-within` beside an option whose effect no rollback undoes.

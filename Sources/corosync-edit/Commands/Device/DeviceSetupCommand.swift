@@ -29,7 +29,6 @@ struct DeviceSetupCommand: CommandWithOutputOptions {
   @OptionGroup var job: JobOptions
   @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
-  @OptionGroup(visibility: .hidden) var former: ObsoleteJobOptions
 
   func validate() throws { try StrayFileArgumentCheck.refuseConfiguration(among: [host]) }
 

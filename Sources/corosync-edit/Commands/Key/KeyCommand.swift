@@ -24,15 +24,12 @@ struct KeyRenewCommand: CommandWithOutputOptions {
   @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
 
-  /// The command once listed this option, and refused it if there are other nodes.
-  @Flag(help: .hidden) var here = false
-
   func run() throws {
     let target = try TargetFile(files, console)
     if target.cluster == nil {
       throw CommandError(
         .refused, "corosync is not running here with this file", hints: ["run this on a member"])
     }
-    try JobReporter(job, target, isHere: here).perform(.renewKey, asking: "Renew the authkey?")
+    try JobReporter(job, target).perform(.renewKey, asking: "Renew the authkey?")
   }
 }

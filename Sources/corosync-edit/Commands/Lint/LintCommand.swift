@@ -63,10 +63,6 @@ struct LintCommand: CommandWithConsole {
   @Flag(help: "Skip the named files that \"lint .\" would not pick; for hooks.")
   var discover = false
 
-  /// Has no effect; it is accepted because all options of earlier versions are.
-  @Option(help: .hidden)
-  var failed: [String] = []
-
   @OptionGroup var formats: FormatOptions<Format>
   var format: Format { formats.chosen }
 

@@ -28,7 +28,6 @@ struct NodeReplaceCommand: CommandWithOutputOptions {
   @OptionGroup var job: JobOptions
   @OptionGroup var files: TargetFileOptions
   @OptionGroup var output: OutputOptions
-  @OptionGroup(visibility: .hidden) var former: ObsoleteJobOptions
 
   func validate() throws { _ = try NodeAddCommand.pairs(addresses) }
 
