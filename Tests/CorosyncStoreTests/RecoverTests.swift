@@ -90,23 +90,6 @@ import Testing
     #expect(try store.liveContent(of: entry).content == .old)
   }
 
-  @Test func recordsWithoutChecksumsAreRead() throws {
-    let entry = try bench.write().entry.entry
-    let folder = StoreBench.entries.appending(entry.id.description)
-    let text = String(
-      decoding: try #require(bench.files.bytes(at: folder.appending("entry"))), as: UTF8.self)
-    let lines = text.split(separator: "\n").filter { !$0.hasPrefix("sha256-") }
-    #expect(lines.count == text.split(separator: "\n").count - 2)
-    bench.files.put(folder.appending("entry"), Array((lines.joined(separator: "\n") + "\n").utf8))
-    let store = try bench.store()
-    #expect(try store.journal.oldBytes(of: entry.id) == StoreBench.old)
-    let former = try store.journal.entry(entry.id)
-    #expect(try store.liveContent(of: former).content == .new)
-    // An entry that lacks one of its contents causes no error.
-    try bench.files.removeFile(folder.appending("new.conf"))
-    #expect(try store.liveContent(of: former).content == nil)
-  }
-
   @Test func anEntryOfAnotherFileIsFoundWhereItIs() throws {
     let entry = try bench.write().entry.entry
     bench.files.put("/etc/other.conf", [])

@@ -125,7 +125,7 @@ extension ConfigurationStore {
     return try file.inHeldFolder { (file) throws(StoreError) in
       let snapshot = try file.read()
       guard snapshot.bytes != bytes else { return [] }
-      let hasRecordedContent = try journal.content(of: entry, equalTo: snapshot.bytes) != nil
+      let hasRecordedContent = entry.content(equalTo: snapshot.bytes) != nil
       guard hasRecordedContent else {
         throw .changedMeanwhile(now: snapshot)
       }

@@ -181,7 +181,7 @@ public struct ConfigurationStore: Sendable {
     // If a symbolic link has taken the place of the file, this is another program's change,
     // wherever the link leads.
     guard file.realPath == entry.file else { return (nil, snapshot) }
-    return (try journal.content(of: entry, equalTo: snapshot.bytes), snapshot)
+    return (entry.content(equalTo: snapshot.bytes), snapshot)
   }
 
   /// Removes the temporary files that a program left when it died while working on `entry`.

@@ -93,22 +93,16 @@ extension ChangeSeries {
   }
 
   /// Parses the record at `path`.
-  ///
-  /// A record of format 1 keeps its contents in separate files; pass them as `contents`.
-  init(
-    text bytes: [UInt8], at path: FilePath, contents: [[UInt8]]? = nil
-  ) throws(StoreError) {
+  init(text bytes: [UInt8], at path: FilePath) throws(StoreError) {
     do throws(EntryDamage) {
       guard let text = KeyValueText(bytes) else { throw .brokenLine }
       let version = try text.required("corosync-edit-series") { $0 }
-      let hasSeparateFiles = contents != nil
-      let expectedVersion = hasSeparateFiles ? 1 : Self.formatVersion
-      guard version == String(expectedVersion) else { throw .unknownFormat(version) }
+      guard version == String(Self.formatVersion) else { throw .unknownFormat(version) }
       id = try text.required("id") { EntryID($0) }
       guard path.lastComponent?.string == id.description else { throw .wrongID(id) }
       file = try text.requiredPath("file")
       process = try ProcessFacts(text)
-      plan = try Plan(text, contents)
+      plan = try Plan(text)
     } catch {
       throw .entryDamaged(path, error)
     }
@@ -116,20 +110,12 @@ extension ChangeSeries {
 }
 
 extension ChangeSeries.Plan {
-  /// Reads a plan; `files` are the contents of a record of format 1, and nil if the text has them.
-  fileprivate init(_ text: KeyValueText, _ files: [[UInt8]]?) throws(EntryDamage) {
+  fileprivate init(_ text: KeyValueText) throws(EntryDamage) {
     let count = try text.required("changes") { Int($0) }
     guard (1...ChangeSeries.limit).contains(count) else { throw .badValue(key: "changes") }
     var titles: [String] = []
     for number in 1...count { titles.append(try text.required("change-\(number)") { $0 }) }
-    let contents: [[UInt8]]
-    if let files {
-      // The files are numbered from 0, so their count is the number of the first missing one.
-      guard files.count == count + 1 else { throw .missing(file: "\(files.count).conf") }
-      contents = files
-    } else {
-      contents = try Self.contents(in: text, ofChanges: count)
-    }
+    let contents = try Self.contents(in: text, ofChanges: count)
     self.init(
       purpose: try text.required("purpose") { $0 }, titles: titles, contents: contents,
       user: try text.required("user") { UInt32($0) }, login: text.text("login"))

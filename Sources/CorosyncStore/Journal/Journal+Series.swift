@@ -8,24 +8,11 @@ extension Journal {
   ///
   /// On pmxcfs all nodes see these files. Records are not directories there, because pmxcfs can't
   /// rename a directory that is not empty.
-  private var folderForNewSeries: RecordFolder {
-    seriesFolder(at: pmxcfs?.sharedRecords ?? directory.series)
-  }
-
-  private func seriesFolder(at path: FilePath) -> RecordFolder {
+  private var seriesFolder: RecordFolder {
     RecordFolder(
-      path: path, fileSystem: pmxcfs?.retrying(fileSystem, clock: clock) ?? fileSystem,
-      clock: clock, holding: .reading)
-  }
-
-  /// The folder that contains a series.
-  ///
-  /// This can be the state directory even if nodes share their series, because earlier releases of
-  /// this program kept all series there.
-  private func seriesFolder(of id: EntryID) -> RecordFolder {
-    guard pmxcfs != nil else { return folderForNewSeries }
-    let local = seriesFolder(at: directory.series)
-    return local.isGone(id) ? folderForNewSeries : local
+      path: pmxcfs?.sharedRecords ?? directory.series,
+      fileSystem: pmxcfs?.retrying(fileSystem, clock: clock) ?? fileSystem, clock: clock,
+      holding: .reading)
   }
 
   /// Records a series before its first change; everything is on disk when this returns.
@@ -41,8 +28,8 @@ extension Journal {
   ) throws(StoreError) -> HeldSeries {
     guard lock.isHeld else { throw .lockReleased }
     let series = ChangeSeries(
-      id: try folderForNewSeries.nextID(), file: file, plan: plan, process: process)
-    let hold = try calling(folderForNewSeries.make(series.id, series.text))
+      id: try seriesFolder.nextID(), file: file, plan: plan, process: process)
+    let hold = try calling(seriesFolder.make(series.id, series.text))
     return HeldSeries(series, hold: hold, fileSystem: fileSystem)
   }
 
@@ -60,7 +47,7 @@ extension Journal {
     _ text: [UInt8], as id: EntryID, of file: FilePath, under lock: WriteLock
   ) throws(StoreError) {
     guard lock.isHeld else { throw .lockReleased }
-    let folder = folderForNewSeries
+    let folder = seriesFolder
     let ids = try folder.ids()
     if ids.complete.contains(id) { return }
     // After a power cut, a half-written copy of this very record may be in the way.
@@ -95,19 +82,17 @@ extension Journal {
     _ series: DamagedEntry, under lock: WriteLock
   ) throws(StoreError) -> FilePath? {
     guard lock.isHeld else { throw .lockReleased }
-    return try seriesFolder(of: series.id).setAside(series.id)
+    return try seriesFolder.setAside(series.id)
   }
 
   private func readSeries() throws(StoreError) -> (open: [ChangeSeries], damaged: [DamagedEntry]) {
     var open: [ChangeSeries] = []
     var damaged: [DamagedEntry] = []
-    var ids = try folderForNewSeries.ids().complete
-    // Earlier releases kept their series in the state directory, even on pmxcfs.
-    if pmxcfs != nil { ids += try seriesFolder(at: directory.series).ids().complete }
-    for id in ids.sorted() {
-      let folder = seriesFolder(of: id)
+    let folder = seriesFolder
+    for id in try folder.ids().complete.sorted() {
       do {
-        open.append(try series(id, in: folder))
+        let text = try folder.content(of: id, limit: Self.seriesLimit)
+        open.append(try ChangeSeries(text: text, at: folder.path(of: id)))
       } catch {
         guard case .entryDamaged(_, let damage) = error else { throw error }
         // The series may have ended in the meantime.
@@ -118,37 +103,9 @@ extension Journal {
     return (open, damaged)
   }
 
-  private func series(
-    _ id: EntryID, in folder: RecordFolder
-  ) throws(StoreError) -> ChangeSeries {
-    let path = folder.path(of: id)
-    do {
-      return try ChangeSeries(
-        text: try folder.content(of: id, limit: Self.seriesLimit), at: path)
-    } catch {
-      // A record of format 1 is a folder, and so is unreadable as a file.
-      guard case .entryDamaged(_, .unreadable) = error,
-        let text = try? folder.content("series", of: id, limit: 1 << 20)
-      else { throw error }
-      return try ChangeSeries(text: text, at: path, contents: contentsOfFormat1(id, in: folder))
-    }
-  }
-
-  /// Reads the files `0.conf`, `1.conf` and so on of a record, up to the first unreadable one.
-  private func contentsOfFormat1(_ id: EntryID, in folder: RecordFolder) -> [[UInt8]] {
-    var contents: [[UInt8]] = []
-    for number in 0...ChangeSeries.limit {
-      let name = "\(number).conf"
-      guard let content = try? folder.content(name, of: id, limit: ConfigurationFile.sizeLimit)
-      else { break }
-      contents.append(content)
-    }
-    return contents
-  }
-
   /// Takes over a series; returns nil if a running process is working on it, or has ended it.
   public func hold(_ series: ChangeSeries) throws(StoreError) -> HeldSeries? {
-    let folder = seriesFolder(of: series.id)
+    let folder = seriesFolder
     do {
       let hold = try folder.hold(series.id, waiting: .zero)
       return hold.map { HeldSeries(series, hold: $0, fileSystem: fileSystem) }
@@ -161,7 +118,7 @@ extension Journal {
 
   /// True if a running process, including this one, is working on the series.
   public func isHeldByLivingProcess(_ series: ChangeSeries) throws(StoreError) -> Bool {
-    let folder = seriesFolder(of: series.id)
+    let folder = seriesFolder
     do {
       return try !folder.waitUntilReleased(series.id, within: .zero)
     } catch {
@@ -173,7 +130,7 @@ extension Journal {
   /// Removes the record of a series that has ended or will not be continued.
   public func end(_ held: HeldSeries, under lock: WriteLock) throws(StoreError) {
     guard lock.isHeld else { throw .lockReleased }
-    let folder = seriesFolder(of: held.series.id)
+    let folder = seriesFolder
     try calling(folder.remove(held.series.id))
     // Otherwise a series that was undone would be unfinished again after a power failure.
     try? folder.fileSystem.synchronizeDirectory(folder.path)

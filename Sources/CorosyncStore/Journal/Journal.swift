@@ -71,29 +71,6 @@ public struct Journal: Sendable {
       checksum: entry.checksums[content])
   }
 
-  /// Finds out which content of the entry is equal to `bytes`; nil if none is.
-  ///
-  /// This works even if the file of a content is lost and only its checksum is left.
-  func content(
-    of entry: JournalEntry, equalTo bytes: [UInt8]
-  ) throws(StoreError) -> RecordedContent? {
-    let checksum = Checksum(bytes).text
-    for content in [RecordedContent.new, .old, .wayBack] {
-      if let recorded = entry.checksums[content] {
-        if recorded == checksum { return content }
-        continue
-      }
-      // Entries of earlier releases have no checksums, so the content itself is compared.
-      do {
-        if try self.content(content, of: entry) == bytes { return content }
-      } catch {
-        // A damaged record must not block later changes.
-        guard case .entryDamaged = error else { throw error }
-      }
-    }
-    return nil
-  }
-
   /// All entries, newest first; empty if the journal does not exist yet.
   ///
   /// An entry that can't be read is listed as damaged. So is an open entry whose old content is

@@ -42,22 +42,25 @@ public struct JournalEntry: Hashable, Sendable {
   /// The ``note`` that stands for ``isClosedAlone`` in the entries of earlier releases.
   static let noteOfClosingAlone = "completed by the guard of this node"
 
-  /// The ``Checksum`` of each content; empty in records from earlier releases of this program.
+  /// The ``Checksum`` of each content.
   var checksums: [RecordedContent: String] = [:]
 
   /// True if the outcome of the change is still unknown.
   public var isOpen: Bool { !stage.isFinal }
 
-  /// True if a cluster had to load the new content, or may have had to.
-  ///
-  /// Records from the earliest releases do not say if it had to, so this is true for all of them.
-  package var concernsCluster: Bool {
-    let isFromEarliestReleases = checksums.isEmpty
-    return change.members != nil || isFromEarliestReleases
-  }
+  /// True if a cluster had to load the new content.
+  package var concernsCluster: Bool { change.members != nil }
 
   /// True if all nodes make the change together, each with its own file.
   public var isOfAllNodes: Bool { change.wayBackVersion != nil }
+
+  /// Finds out which content of the entry is equal to `bytes`; nil if none is.
+  ///
+  /// This works even if the file of a content is lost and only its checksum is left.
+  func content(equalTo bytes: [UInt8]) -> RecordedContent? {
+    let checksum = Checksum(bytes).text
+    return [RecordedContent.new, .old, .wayBack].first { checksums[$0] == checksum }
+  }
 }
 
 /// The content of the entry's file: `key: value` lines in a fixed order, without missing values.

@@ -4,7 +4,7 @@ extension TwinBench {
   /// A cluster that runs the file of a case in `Tests/Records`, with the state folder of that case.
   ///
   /// `edit` changes the text of each record.
-  init(records: String, _ edit: (String) -> String = { $0 }) throws {
+  init(records: String) throws {
     let place = Repository.path("Tests/Records/\(records)")
     try self.init(CommandFile.text("\(place)/corosync.conf"))
     try folder.makeFolder("state")
@@ -12,7 +12,6 @@ extension TwinBench {
       var text = try CommandFile.text("\(place)/\(path)")
       if isRecord {
         text.replace("file: /etc/corosync/corosync.conf", with: "file: \(live)")
-        text = edit(text)
       }
       try folder.write(path, text)
     }

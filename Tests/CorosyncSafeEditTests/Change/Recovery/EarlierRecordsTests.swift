@@ -6,9 +6,7 @@ import Testing
 
 /// Changes that a program of an earlier release left unfinished are finished by this one.
 struct EarlierRecordsTests {
-  private func bench(_ name: String, _ edit: (String) -> String = { $0 }) throws -> TwinBench {
-    try TwinBench(records: "1/\(name)", edit)
-  }
+  private func bench(_ name: String) throws -> TwinBench { try TwinBench(records: "1/\(name)") }
 
   @Test(arguments: [
     ("prepared", Recovery.Result.notWritten, 0), ("written", .verified, 1),
@@ -32,10 +30,7 @@ struct EarlierRecordsTests {
 
   @Test(arguments: [SeriesDirection.onward, .back])
   func stepsAreGoneOnWithOrUndone(direction: SeriesDirection) throws {
-    try expectEnd(of: try bench("steps"), direction)
-  }
-
-  private func expectEnd(of bench: TwinBench, _ direction: SeriesDirection) throws {
+    let bench = try bench("steps")
     let series = try #require(try bench.editor().openSeries().first)
     let editor = try bench.editor()
     #expect(try editor.position(in: series) == 1)
@@ -43,36 +38,5 @@ struct EarlierRecordsTests {
     #expect(outcome.position == (direction == .back ? 0 : 4), "\(outcome.ending)")
     #expect(try bench.editor().openSeries().isEmpty)
     #expect(bench.witness.events.first != "set aside")
-  }
-
-  // MARK: Records without the keys of later formats
-
-  private static func withoutLaterKeys(_ record: String) -> String {
-    let later = ["members: ", "node: ", "sha256-"]
-    return record.split(separator: "\n").filter { line in !later.contains { line.hasPrefix($0) } }
-      .map { "\($0)\n" }.joined()
-  }
-
-  @Test func aChangeOfTheFirstReleaseIsLoadedBeforeItIsClosed() throws {
-    let bench = try bench("written") { Self.withoutLaterKeys($0) }
-    #expect(try bench.editor().recover().map(\.result) == [.verified])
-    #expect(bench.cluster.reloads.count == 1)
-  }
-
-  @Test(arguments: [SeriesDirection.onward, .back])
-  func stepsOfTheFirstReleaseAreGoneOnWithOrUndone(direction: SeriesDirection) throws {
-    let bench = try bench("steps")
-    let plan = try #require(try bench.editor().openSeries().first).plan
-    let path = "state/series/\(try CommandFile.names(in: bench.folder["state/series"])[0])"
-    let text = Self.withoutLaterKeys(try CommandFile.text(bench.folder[path]))
-      .replacing("corosync-edit-series: 2", with: "corosync-edit-series: 1")
-    try CommandFile.remove(bench.folder[path])
-    try bench.folder.makeFolder(path)
-    let lines = text.split(separator: "\n").filter { !$0.hasPrefix("content-") }
-    try bench.folder.write("\(path)/series", lines.map { "\($0)\n" }.joined())
-    for (number, content) in plan.contents.enumerated() {
-      try bench.folder.write("\(path)/\(number).conf", content)
-    }
-    try expectEnd(of: bench, direction)
   }
 }
