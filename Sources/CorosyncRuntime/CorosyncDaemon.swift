@@ -183,7 +183,7 @@ public final class CorosyncDaemon: Sendable {
   {
     try thread.perform(within: limit) { (session, policy) throws(RuntimeError) in
       try session.withVotequorum(policy) { (handle) throws(RuntimeError) in
-        try policy.run(.unregisterDevice, tolerating: .notExist) {
+        try policy.run(CallSite(.votequorumUnregisterDevice), tolerating: .notExist) {
           votequorum_qdevice_unregister(handle, name)
         }
       }

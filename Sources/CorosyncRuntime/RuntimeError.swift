@@ -137,29 +137,6 @@ public struct CallSite: Hashable, Sendable, CustomStringConvertible {
   /// The subject of the call; nil if it has none, such as a reload.
   public let subject: Subject?
 
-  /// The name of a function that no public API calls, and that behaves like ``call``; else nil.
-  ///
-  /// A new case of ``DaemonCall`` would break callers that switch over all of them.
-  private var internalFunction: String?
-
-  /// The call that unregisters the quorum device; its errors mean the same as those of
-  /// `votequorum_setexpected`, which stands in for it.
-  static var unregisterDevice: CallSite {
-    var site = CallSite(.votequorumSetExpected)
-    site.internalFunction = "votequorum_qdevice_unregister"
-    return site
-  }
-
-  /// Returns the site of a call of libcpg.
-  ///
-  /// `corosync_cfg_initialize` stands in for it, because a thread that waits in such a call must
-  /// not be replaced either: its process would leave the group.
-  static func processGroup(_ function: String) -> CallSite {
-    var site = CallSite(.cfgInitialize)
-    site.internalFunction = function
-    return site
-  }
-
   /// Creates a value for a call and its subject.
   public init(_ call: DaemonCall, _ subject: Subject? = nil) {
     self.call = call
@@ -169,7 +146,7 @@ public struct CallSite: Hashable, Sendable, CustomStringConvertible {
   /// The name of the function and the subject, such as `cmap_get of 'totem.token'`.
   public var description: String {
     switch subject {
-    case nil: internalFunction ?? call.rawValue
+    case nil: call.rawValue
     case .key(let key): "\(call.rawValue) of '\(key)'"
     case .prefix(nil): "\(call.rawValue) of all keys"
     case .prefix(let prefix?): "\(call.rawValue) of '\(CmapValue.text(prefix))*'"
@@ -210,11 +187,19 @@ public enum DaemonCall: String, Sendable, CaseIterable {
   case votequorumInfo = "votequorum_getinfo"
   /// Changes the expected votes on all nodes.
   case votequorumSetExpected = "votequorum_setexpected"
+  /// Unregisters the quorum device.
+  case votequorumUnregisterDevice = "votequorum_qdevice_unregister"
+  /// Opens a connection to the service for closed process groups.
+  case cpgInitialize = "cpg_initialize"
+  /// Joins a process group.
+  case cpgJoin = "cpg_join"
+  /// Asks for the members of a process group.
+  case cpgMembership = "cpg_membership_get"
 
   /// True if the call only opens a connection.
   public var opensConnection: Bool {
     switch self {
-    case .cmapInitialize, .cfgInitialize, .votequorumInitialize: true
+    case .cmapInitialize, .cfgInitialize, .votequorumInitialize, .cpgInitialize: true
     default: false
     }
   }
@@ -222,8 +207,16 @@ public enum DaemonCall: String, Sendable, CaseIterable {
   /// True if the call changes something in the daemon, or on all nodes in the case of a reload.
   public var changesDaemon: Bool {
     switch self {
-    case .cmapSet, .cmapDelete, .cfgReload, .votequorumSetExpected: true
+    case .cmapSet, .cmapDelete, .cfgReload, .votequorumSetExpected, .votequorumUnregisterDevice:
+      true
     default: false
     }
   }
+
+  /// True if a thread that hangs in this call must be kept, and not replaced by a new one.
+  ///
+  /// If the call is still connecting, the next operation would wait for the same connection; so a
+  /// daemon that hangs costs one thread, not one for each operation. If the thread has joined a
+  /// process group, the process would leave the group with it.
+  var keepsThread: Bool { opensConnection || self == .cpgJoin || self == .cpgMembership }
 }

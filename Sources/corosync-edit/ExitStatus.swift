@@ -67,9 +67,9 @@ extension SafeEditError {
     case .store: .files
     case .cluster, .seriesNeedsCluster, .unreachable: .daemon
     case .unfinished: .uncertain
-    case .edit, .refused, .staleCandidate, .declined, .interrupted, .outrun, .busy, .migration,
-      .unfinishedSeries, .seriesBusy, .seriesElsewhere, .differentFiles, .objected, .nodeRefused,
-      .awaitsWord:
+    case .edit, .refused, .staleCandidate, .declined, .workDeclined, .interrupted, .outrun, .busy,
+      .migration, .unfinishedSeries, .seriesBusy, .seriesElsewhere, .differentFiles, .objected,
+      .nodeRefused, .awaitsWord:
       .refused
     }
   }

@@ -36,9 +36,7 @@ final class DaemonCallDispatcher: Sendable {
     }
     if let result = reply.wait(until: deadline) { return try result.get() }
     let progress = policy.ticket.abandon()
-    // A thread that is still connecting is kept, because the next operation would wait for the same
-    // connection. So a daemon that hangs costs one thread, not one for each operation.
-    if progress.wasSent, let site = progress.site, !site.call.opensConnection {
+    if progress.wasSent, let site = progress.site, !site.call.keepsThread {
       try replace(worker)
     }
     throw .deadlinePassed(site: progress.site, wasSent: progress.wasSent)

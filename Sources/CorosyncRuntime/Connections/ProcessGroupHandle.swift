@@ -22,7 +22,7 @@ struct ProcessGroupHandle: DaemonHandle, ~Copyable {
 
   init(name: String, _ policy: DaemonCallPolicy) throws(RuntimeError) {
     var number: UInt64 = 0
-    try policy.run(.processGroup("cpg_initialize")) {
+    try policy.run(CallSite(.cpgInitialize)) {
       Self.tableLock.withLock { _ in process_group_initialize(&number) }
     }
     self.number = number
@@ -44,7 +44,7 @@ struct ProcessGroupHandle: DaemonHandle, ~Copyable {
     if hasJoined { return }
     let number = self.number
     var name = self.name
-    try policy.run(.processGroup("cpg_join")) { process_group_join(number, &name) }
+    try policy.run(CallSite(.cpgJoin)) { process_group_join(number, &name) }
     hasJoined = true
   }
 
@@ -56,7 +56,7 @@ struct ProcessGroupHandle: DaemonHandle, ~Copyable {
     _ = process_group_dispatch(number, CS_DISPATCH_ALL)
     var members = Array(repeating: process_group_member(), count: Self.memberLimit)
     var count = Int32(members.count)
-    try policy.run(.processGroup("cpg_membership_get")) {
+    try policy.run(CallSite(.cpgMembership)) {
       process_group_membership_get(number, &name, &members, &count)
     }
     return Set(members.prefix(max(0, Int(count))).map(\.nodeid))

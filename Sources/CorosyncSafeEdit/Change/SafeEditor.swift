@@ -202,7 +202,7 @@ extension SafeEditor {
   /// Throws if the observer says no to ending a change; our commands have no question for that.
   private func requireConsent(to title: String) throws(SafeEditError) {
     guard observer.ofPlans != nil || observer.goOn(with: SeriesStep(number: 1, of: [title])) else {
-      throw .interrupted("the observer has declined to \(title)")
+      throw .workDeclined("the observer has declined to \(title)")
     }
   }
 }

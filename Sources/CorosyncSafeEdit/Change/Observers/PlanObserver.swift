@@ -1,7 +1,4 @@
 /// An observer that is shown the plans about which nobody is asked, and the end of each step.
-///
-/// These are no events, because a new case would break the `switch` of a program that links this
-/// library.
 package protocol PlanObserver: EditObserver {
   /// Called in place of a question: in a dry run, and before a change that needs no answer.
   func show(_ edit: PreparedEdit)

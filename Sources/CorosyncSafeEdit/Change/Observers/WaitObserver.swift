@@ -1,7 +1,4 @@
 /// An observer that is told more about waits than an ``EditEvent`` says.
-///
-/// These are no events, because a new case would break the `switch` of a program that links this
-/// library.
 package protocol WaitObserver: EditObserver {
   /// False if nobody would see ``isWaiting(for:)``, so that corosync need not be asked for it.
   var showsWaits: Bool { get }

@@ -43,6 +43,8 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
   case awaitsWord(String, secondsLeft: Int)
   /// The user did not agree to the change.
   case declined(PreparedEdit)
+  /// The user did not agree to a job, or to the end of unfinished work; the text says to which.
+  case workDeclined(String)
   /// The change was aborted before the file was written, for this reason.
   case interrupted(String)
   /// The file was changed by others during each of several attempts.
@@ -103,7 +105,7 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
     case .awaitsWord(let entry, let seconds):
       "change \(entry) is waiting for confirmation (\(seconds) s left)"
     case .declined: "the change was declined"
-    case .interrupted(let reason): reason
+    case .workDeclined(let reason), .interrupted(let reason): reason
     case .outrun(let tries):
       "the file was changed by others \(tries) times in a row"
     case .busy(let entry):

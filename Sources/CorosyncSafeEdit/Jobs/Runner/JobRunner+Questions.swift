@@ -25,7 +25,7 @@ extension JobRunner {
     guard observer.goOn(with: step) else { throw Self.declined }
   }
 
-  private static var declined: SafeEditError { .interrupted("the job was declined") }
+  private static var declined: SafeEditError { .workDeclined("the job was declined") }
 
   /// Returns this machine's file for a question; it is empty if there is none, as on a new machine.
   func fileToDescribe() -> Snapshot {
