@@ -15,7 +15,7 @@ struct AlreadyChecked: OptionSet, Sendable {
 }
 
 // Messages and records have no field for this. They list it among the names of the forced checks,
-// which is where older versions of the program look for it.
+// which is where the job records of earlier releases have it.
 extension AlreadyChecked {
   private static let linksName = "links-checked"
   private static let nameLookupsName = "name-lookups-checked"

@@ -2,7 +2,7 @@ import CorosyncStore
 
 /// The command that the journal records for a step of a series.
 ///
-/// Its form must stay, because the guards of earlier versions parse it.
+/// Its form must stay, because the entries of earlier releases have their step only there.
 enum SeriesStepJournalCommand {
   private static let mark = " (step "
   private static let undo = "undo \""
