@@ -1,6 +1,7 @@
 public import CorosyncConf
 
 /// The reason why the running daemon could not be asked or changed.
+@nonexhaustive
 public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
   /// The daemon or its library answered with an error.
   case callFailed(CallSite, CorosyncErrorCode)

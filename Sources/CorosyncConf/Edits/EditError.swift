@@ -1,4 +1,5 @@
 /// An error that says why a change can't be made.
+@nonexhaustive
 public enum EditError: Error, Sendable, Hashable, CustomStringConvertible {
   /// No section of the file has this path.
   case noSuchSection(ConfigurationPath)

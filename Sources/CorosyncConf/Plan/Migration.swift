@@ -108,6 +108,7 @@ public struct Migration: Sendable, Hashable {
 }
 
 /// An error that says why a change can't be made in steps while the cluster runs.
+@nonexhaustive
 public enum MigrationError: Error, Sendable, Hashable {
   /// The transport is not knet, the only one with links that a reload can add and remove.
   case notKnet

@@ -96,6 +96,7 @@ public struct Pmxcfs: Sendable {
 }
 
 /// The meaning of a failed call on pmxcfs: it has no quorum, or is busy.
+@nonexhaustive
 public enum BackendError: Hashable, Sendable {
   /// The cluster has no quorum, which makes pmxcfs read-only.
   ///

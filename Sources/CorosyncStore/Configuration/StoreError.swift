@@ -1,6 +1,7 @@
 public import SystemPackage
 
 /// An error of the store.
+@nonexhaustive
 public indirect enum StoreError: Error, Sendable, CustomStringConvertible {
   /// A call failed that does not change the live file.
   case call(FileSystemError)

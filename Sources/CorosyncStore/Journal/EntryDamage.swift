@@ -1,6 +1,7 @@
 public import SystemPackage
 
 /// The reason why a journal entry on the disk can't be read.
+@nonexhaustive
 public enum EntryDamage: Error, Hashable, Sendable, CustomStringConvertible {
   /// A file of the entry is missing.
   case missing(file: String)

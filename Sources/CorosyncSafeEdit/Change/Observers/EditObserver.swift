@@ -81,6 +81,7 @@ extension EditObserver {
 }
 
 /// An event during a change that can take time or that matters to the user.
+@nonexhaustive
 public indirect enum EditEvent: Sendable {
   /// Another program is changing the file, and this one waits for it.
   case waitingForOther(JournalEntry)

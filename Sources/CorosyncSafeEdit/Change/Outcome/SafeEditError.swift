@@ -5,6 +5,7 @@ public import CorosyncStore
 /// The reason why a change was not made.
 ///
 /// The change has not touched the file.
+@nonexhaustive
 public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
   /// The file could not be read, locked or written.
   case store(StoreError)
