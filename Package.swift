@@ -160,10 +160,17 @@ let package = Package(
       name: "DocumentationTests",
       dependencies: [
         "CorosyncConf", "CorosyncReport", "CorosyncRuntime",
-        "CorosyncSafeEdit", "CorosyncStore", "TestSupport", "check-file", "corosync-edit",
-        "list-nodes", "move-link", "read-token", "set-token", "set-value",
+        "CorosyncSafeEdit", "CorosyncStore", "DocumentedNames", "TestSupport", "check-file",
+        "corosync-edit", "list-nodes", "move-link", "read-token", "set-token", "set-value",
         .product(name: "SystemPackage", package: "swift-system"),
       ]),
+    // Compiles only while the names that the guides show are public.
+    .target(
+      name: "DocumentedNames",
+      dependencies: [
+        "CorosyncConf", "CorosyncReport", "CorosyncRuntime", "CorosyncSafeEdit", "CorosyncStore",
+      ],
+      path: "Tests/Helpers/DocumentedNames", packageAccess: false),
 
     // MARK: Examples
 
