@@ -4,9 +4,9 @@
 /// unknown values stay as they are. Times are local, in the form `2026-01-31T23:59:59`. Source: the
 /// output of `corosync-qdevice-tool -sv`, qdevice-ipc-cmd.c and qdevice-net-ipc-cmd.c of
 /// corosync-qdevice.
-public struct DeviceStatus: Hashable, Sendable {
+package struct DeviceStatus: Hashable, Sendable {
   /// The state of the connection to corosync-qnetd.
-  public enum Connection: String, Hashable, Sendable, CaseIterable {
+  package enum Connection: String, Hashable, Sendable, CaseIterable {
     /// The server answers.
     case connected
     /// The server has not answered yet.
@@ -18,48 +18,48 @@ public struct DeviceStatus: Hashable, Sendable {
   }
 
   /// The model of the device, in practice `net`.
-  public let model: String
+  package let model: String
 
   /// The state of the connection; nil if the tool reports an unknown state.
-  public let connection: Connection?
+  package let connection: Connection?
 
   /// The address or name of the corosync-qnetd server, as in the file.
-  public let host: String?
+  package let host: String?
   /// The TCP port of the server; nil if it is not reported.
-  public let port: UInt16?
+  package let port: UInt16?
   /// The algorithm by which the server gives its vote; nil if it is not reported.
-  public let algorithm: String?
+  package let algorithm: String?
 
   /// The tie breaker: `lowest`, `highest` or a node id; nil if it is not reported.
-  public let tieBreaker: String?
+  package let tieBreaker: String?
   /// The value of `tls` in the file: `on`, `off` or `required`; nil if it is not reported.
-  public let tls: String?
+  package let tls: String?
 
   /// True if the connection is encrypted; nil if there is no connection.
-  public let isEncrypted: Bool?
+  package let isEncrypted: Bool?
   /// The local time at which the connection was made; nil if there is no connection.
-  public let connectedSince: String?
+  package let connectedSince: String?
 
   /// The local time of the last answer from corosync-qnetd; nil if there is no connection.
-  public let lastReply: String?
+  package let lastReply: String?
 
   /// The device's `timeout` in effect, in milliseconds; nil if it is not reported.
-  public let timeout: UInt32?
+  package let timeout: UInt32?
 
   /// The device's `sync_timeout` in effect, in milliseconds; nil if it is not reported.
-  public let syncTimeout: UInt32?
+  package let syncTimeout: UInt32?
 
   /// The local time of the last report to votequorum; nil if there was none yet.
-  public let lastPoll: String?
+  package let lastPoll: String?
 
   /// True if the device cast its votes in its last report to votequorum.
-  public let castsVote: Bool
+  package let castsVote: Bool
 
   /// The mode of the heuristics: `on`, `off` or `sync`; nil if it is not reported.
-  public let heuristics: String?
+  package let heuristics: String?
 
   /// The result of the heuristics: `pass`, `fail` or `undefined`; nil if they are off.
-  public let heuristicsResult: String?
+  package let heuristicsResult: String?
 
   /// `keep_active_partition_tie_breaker`: `on` or `off`; nil unless ffsplit reports it.
   package let keepsActivePartition: String?
@@ -74,7 +74,7 @@ public struct DeviceStatus: Hashable, Sendable {
   package let forcedIPVersion: String?
 
   /// Parses the output of the tool; nil if the text has no `Model` line.
-  public init?(output: String) {
+  package init?(output: String) {
     let lines = QdeviceToolOutput(output)
     guard let model = lines["Model"] else { return nil }
     self.model = model.lowercased()

@@ -124,7 +124,7 @@ public enum RuntimeError: Error, Hashable, Sendable, CustomStringConvertible {
 /// A call to corosync and its subject.
 public struct CallSite: Hashable, Sendable, CustomStringConvertible {
   /// The subject of a call.
-  public enum Subject: Hashable, Sendable {
+  package enum Subject: Hashable, Sendable {
     /// A key of a map.
     case key(CmapKey)
     /// All keys that start with this text; nil for all keys.
@@ -134,12 +134,12 @@ public struct CallSite: Hashable, Sendable, CustomStringConvertible {
   }
 
   /// The function that was called.
-  public let call: DaemonCall
+  package let call: DaemonCall
   /// The subject of the call; nil if it has none, such as a reload.
-  public let subject: Subject?
+  package let subject: Subject?
 
   /// Creates a value for a call and its subject.
-  public init(_ call: DaemonCall, _ subject: Subject? = nil) {
+  package init(_ call: DaemonCall, _ subject: Subject? = nil) {
     self.call = call
     self.subject = subject
   }
@@ -159,7 +159,7 @@ public struct CallSite: Hashable, Sendable, CustomStringConvertible {
 /// A function of corosync's client libraries that this module calls.
 ///
 /// The raw value is the function's name in C.
-public enum DaemonCall: String, Sendable, CaseIterable {
+package enum DaemonCall: String, Sendable, CaseIterable {
   /// Opens a connection to the daemon's map.
   case cmapInitialize = "cmap_initialize"
   /// Reads a key.
@@ -198,7 +198,7 @@ public enum DaemonCall: String, Sendable, CaseIterable {
   case cpgMembership = "cpg_membership_get"
 
   /// True if the call only opens a connection.
-  public var opensConnection: Bool {
+  package var opensConnection: Bool {
     switch self {
     case .cmapInitialize, .cfgInitialize, .votequorumInitialize, .cpgInitialize: true
     default: false
@@ -206,7 +206,7 @@ public enum DaemonCall: String, Sendable, CaseIterable {
   }
 
   /// True if the call changes something in the daemon, or on all nodes in the case of a reload.
-  public var changesDaemon: Bool {
+  package var changesDaemon: Bool {
     switch self {
     case .cmapSet, .cmapDelete, .cfgReload, .votequorumSetExpected, .votequorumUnregisterDevice:
       true

@@ -2,22 +2,22 @@
 ///
 /// Versions before the first change have the ``original`` value. Versions are compared by number.
 /// If two release series differ, the value is that of 3.x.
-public struct ByRelease<Value: Sendable & Hashable>: Sendable, Hashable {
+package struct ByRelease<Value: Sendable & Hashable>: Sendable, Hashable {
   /// A change of the fact.
-  public struct Change: Sendable, Hashable {
+  package struct Change: Sendable, Hashable {
     /// The first version with the new value.
-    public let since: Release
+    package let since: Release
     /// The new value.
-    public let value: Value
+    package let value: Value
   }
 
   /// The value before the first change.
-  public let original: Value
+  package let original: Value
 
   private let later: [ValueSinceRelease<Value>]
 
   /// The changes, oldest first; empty if the fact never changed.
-  public var changes: [Change] { later.map { Change(since: $0.since, value: $0.value) } }
+  package var changes: [Change] { later.map { Change(since: $0.since, value: $0.value) } }
 
   init(_ original: Value, _ later: [ValueSinceRelease<Value>] = []) {
     self.original = original
@@ -25,12 +25,12 @@ public struct ByRelease<Value: Sendable & Hashable>: Sendable, Hashable {
   }
 
   /// The value in a version.
-  public subscript(release: Release) -> Value {
+  package subscript(release: Release) -> Value {
     later.last { $0.since <= release }?.value ?? original
   }
 
   /// All values of the fact, oldest first; a value can occur twice.
-  public var values: [Value] { [original] + later.map(\.value) }
+  package var values: [Value] { [original] + later.map(\.value) }
 }
 
 /// A change of a fact, as the tables of the catalogue have it.

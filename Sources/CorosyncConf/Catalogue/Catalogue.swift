@@ -95,7 +95,7 @@ public enum Catalogue {
   ///
   /// A third of the letters of `name` can be wrong, missing, extra or swapped with the next one: at
   /// least one letter and at most three. A wrong case counts half. Removed keys are never proposed.
-  public static func nearestKeys(to name: String, inSection path: String) -> [String] {
+  package static func nearestKeys(to name: String, inSection path: String) -> [String] {
     let candidates = keys.filter { key in
       key.section == path && key.origin == .file && !key.isWildcard && !key.isLegacy
     }
@@ -115,12 +115,12 @@ public enum Catalogue {
 
   /// The section paths that were probably meant by a misspelt one, at most three, best first; may
   /// be empty.
-  public static func nearestSections(to path: String) -> [String] {
+  package static func nearestSections(to path: String) -> [String] {
     nearest(to: path, in: sections.lazy.filter { !$0.isLegacy && !$0.name.isEmpty }.map(\.name))
   }
 
   /// The most similar words from a list, at most three, best first; may be empty.
-  public static func nearest(to word: String, in candidates: some Sequence<String>) -> [String] {
+  package static func nearest(to word: String, in candidates: some Sequence<String>) -> [String] {
     let letters = Array(word.utf8)
     guard !letters.isEmpty, letters.count <= 64 else { return [] }
     let allowedMistakes = min(3, max(1, letters.count / 3))

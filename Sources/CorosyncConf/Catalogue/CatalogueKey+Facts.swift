@@ -1,32 +1,32 @@
 extension CatalogueKey {
   /// A limit on the values of a key, and the outcome for other values.
-  public struct Constraint: Sendable, Hashable {
+  package struct Constraint: Sendable, Hashable {
     /// The allowed values.
-    public let values: ValueSet
+    package let values: ValueSet
 
     /// For a key that names a library: the list that the host's libknet is asked for.
     ///
     /// The daemon then accepts what is in that list, and ``values`` has the libraries that any
     /// known libknet offers. Nil for all other keys.
-    public let list: KnetLibrary.List?
+    package let list: KnetLibrary.List?
 
     /// The transports to which the limit applies, as an array, which needs no hashing; nil for all.
     let transportList: [Transport]?
 
     /// The transports to which the limit applies; nil for all.
-    public var transports: Set<Transport>? { transportList.map(Set.init) }
+    package var transports: Set<Transport>? { transportList.map(Set.init) }
 
     /// The first version to which the limit applies; nil if it has always applied.
-    public let since: Release?
+    package let since: Release?
 
     /// The first version to which the limit no longer applies; nil if it still does.
-    public let before: Release?
+    package let before: Release?
 
     /// The outcome for all other values.
-    public let otherwise: Outcome
+    package let otherwise: Outcome
 
     /// True if the limit applies in a version.
-    public func holds(in release: Release) -> Bool {
+    package func holds(in release: Release) -> Bool {
       if let since, release < since { return false }
       if let before, release >= before { return false }
       return true
@@ -34,7 +34,7 @@ extension CatalogueKey {
   }
 
   /// The outcome for a value that is not allowed.
-  public enum Outcome: Sendable, Hashable {
+  package enum Outcome: Sendable, Hashable {
     /// The parser refuses the file: the daemon does not start, and a reload fails without changing
     /// the map.
     case refusedByParser
@@ -61,7 +61,7 @@ extension CatalogueKey {
   }
 
   /// The value that the daemon uses if a key is missing.
-  public enum DefaultValue: Sendable, Hashable {
+  package enum DefaultValue: Sendable, Hashable {
     /// No value: the feature is not used.
     case none
     /// The key is required: the daemon does not work without it.
@@ -73,7 +73,7 @@ extension CatalogueKey {
   }
 
   /// The unit of a number.
-  public enum Unit: String, Sendable, Hashable, CaseIterable {
+  package enum Unit: String, Sendable, Hashable, CaseIterable {
     /// Units with self-explanatory names.
     case milliseconds, seconds, bytes, percent, votes, count, messages, hops, samples, load
     /// Rotations of the token around the cluster.
@@ -109,7 +109,7 @@ extension CatalogueKey {
   }
 
   /// The effect of setting a key in the daemon's map.
-  public enum MapAccess: Sendable, Hashable {
+  package enum MapAccess: Sendable, Hashable {
     /// The daemon refuses the change with `CS_ERR_ACCESS`.
     case readOnly
     /// The change takes effect at once, but only on this node and until the next reload.
@@ -119,7 +119,7 @@ extension CatalogueKey {
   }
 
   /// The place where a key is set: the file, a client of the cmap, or the daemon.
-  public enum Origin: Sendable, Hashable {
+  package enum Origin: Sendable, Hashable {
     /// The configuration file.
     case file
     /// The daemon's map, by its clients; the key has no use in a file.
@@ -129,7 +129,7 @@ extension CatalogueKey {
   }
 
   /// A manual page that describes keys.
-  public enum ManPage: String, Sendable, Hashable, CaseIterable {
+  package enum ManPage: String, Sendable, Hashable, CaseIterable {
     /// The manual page of the configuration file.
     case corosyncConf = "corosync.conf(5)"
     /// The manual page about votes and quorum.
@@ -143,9 +143,9 @@ extension CatalogueKey {
   }
 
   /// The reason why a key should no longer be used.
-  public struct Retirement: Sendable, Hashable {
+  package struct Retirement: Sendable, Hashable {
     /// The state of a retired key.
-    public enum Kind: String, Sendable, Hashable {
+    package enum Kind: String, Sendable, Hashable {
       /// The key works, with or without a warning, but has a better successor.
       case deprecated
       /// The key was removed; the daemon ignores its value or stores it as an unused string.
@@ -155,15 +155,15 @@ extension CatalogueKey {
     }
 
     /// The state of the key.
-    public let kind: Kind
+    package let kind: Kind
 
     /// The first version in which the key has this state; nil if it is unknown.
-    public let since: Release?
+    package let since: Release?
 
     /// The name of the key to use instead, such as `totem.link_mode`.
-    public let replacement: String?
+    package let replacement: String?
 
     /// An explanation in words.
-    public let explanation: String
+    package let explanation: String
   }
 }

@@ -33,36 +33,36 @@ public final class CatalogueKey: Sendable {
   /// Capital letters stand for the parts that vary: `N` link, `P` position of the node, `M`
   /// position of the member, `S` subsystem, `D` daemon, `I` user or group, `X` link in
   /// `ringX_addr`, `NAME` in `exec_NAME`, `*` any name.
-  public var cmapKey: String { entry.cmapKey }
+  package var cmapKey: String { entry.cmapKey }
 
   /// The type in which the daemon's parser stores the value.
   ///
   /// For a numeric type the parser refuses any text that is not a decimal number in the range of
   /// the type. `linknumber` is checked in this way but not stored.
-  public var types: ByRelease<CmapType> { entry.types }
+  package var types: ByRelease<CmapType> { entry.types }
 
   /// The type that the daemon looks for when it uses the key; nil if that is the stored type.
   ///
   /// If the two differ, the daemon ignores the key.
-  public var readerType: CmapType? { entry.readerType }
+  package var readerType: CmapType? { entry.readerType }
 
   /// The limits on a value beyond its type, with the outcome for other values; may be empty.
   ///
   /// The first limit without ``Constraint/transports`` describes the value best. Each one applies
   /// to certain versions only: see ``constraints(in:)``.
-  public var constraints: [Constraint] { entry.constraints }
+  package var constraints: [Constraint] { entry.constraints }
 
   /// True if the daemon treats the value 0 like a missing key.
-  public var zeroMeansDefault: Bool { entry.zeroMeansDefault }
+  package var zeroMeansDefault: Bool { entry.zeroMeansDefault }
 
   /// The value that the daemon uses if the key is missing.
-  public var defaults: ByRelease<DefaultValue> { entry.defaults }
+  package var defaults: ByRelease<DefaultValue> { entry.defaults }
 
   /// The unit of a numeric value; nil if it has none.
-  public var unit: Unit? { entry.unit }
+  package var unit: Unit? { entry.unit }
 
   /// The transports that use the key; empty if nothing uses it.
-  public var transports: Set<Transport> { Set(entry.transports) }
+  package var transports: Set<Transport> { Set(entry.transports) }
 
   /// Returns true if a transport uses the key.
   package func isUsed(by transport: Transport) -> Bool { entry.transports.contains(transport) }
@@ -73,31 +73,31 @@ public final class CatalogueKey: Sendable {
   /// The first version with the key in each release series, lowest first.
   ///
   /// Empty if the key is older than corosync or belongs to another program: see ``sinceNote``.
-  public var since: [Release] { entry.since }
+  package var since: [Release] { entry.since }
 
   /// A note on the history of the key that ``since`` can't express; nil if there is none.
-  public var sinceNote: String? { entry.sinceNote }
+  package var sinceNote: String? { entry.sinceNote }
 
   /// The reason why the key should no longer be used; nil if it is current.
-  public var retirement: Retirement? { entry.retirement }
+  package var retirement: Retirement? { entry.retirement }
 
   /// The effect of a changed value when the daemon reloads the file.
-  public var effects: ByRelease<ReloadEffect> { entry.effects }
+  package var effects: ByRelease<ReloadEffect> { entry.effects }
 
   /// A note on the effect of a change that ``effects`` can't express; nil if there is none.
-  public var effectNote: String? { entry.effectNote }
+  package var effectNote: String? { entry.effectNote }
 
   /// The effect of setting the key in the daemon's map.
-  public var access: ByRelease<MapAccess> { entry.access }
+  package var access: ByRelease<MapAccess> { entry.access }
 
   /// True if the value is a secret, which must not be shown.
   public var isSecret: Bool { SecretKeyName.all.contains(name) }
 
   /// The place where the key is set: the file, the map or the daemon.
-  public var origin: Origin { entry.origin }
+  package var origin: Origin { entry.origin }
 
   /// The manual pages that describe the key; may be empty.
-  public var manPages: [ManPage] { entry.manPages ?? [] }
+  package var manPages: [ManPage] { entry.manPages ?? [] }
 
   /// The purpose of the key, in one sentence.
   public var summary: String { entry.summary }
@@ -106,7 +106,7 @@ public final class CatalogueKey: Sendable {
   public var note: String? { entry.note }
 
   /// The daemon's file and function that reads the key, or that was the last to read it.
-  public var source: String { entry.source }
+  package var source: String { entry.source }
 }
 
 extension CatalogueKey: Hashable {
@@ -118,10 +118,10 @@ extension CatalogueKey: Hashable {
 
 extension CatalogueKey {
   /// The type in which the parser of a version stores the value.
-  public func type(in release: Release) -> CmapType { types[release] }
+  package func type(in release: Release) -> CmapType { types[release] }
 
   /// The value that the daemon of a version uses if the key is missing.
-  public func defaultValue(in release: Release) -> DefaultValue { defaults[release] }
+  package func defaultValue(in release: Release) -> DefaultValue { defaults[release] }
 
   /// The effect of a changed value when the daemon of a version reloads the file.
   public func effect(in release: Release) -> ReloadEffect { effects[release] }
@@ -136,21 +136,21 @@ extension CatalogueKey {
   package var isForFiles: Bool { origin == .file && retirement == nil && !isWildcard }
 
   /// True if the entry stands for any name in its section.
-  public var isWildcard: Bool { name == "*" }
+  package var isWildcard: Bool { name == "*" }
 
   /// The limits on a value that apply in a version, beyond its type.
-  public func constraints(in release: Release) -> [Constraint] {
+  package func constraints(in release: Release) -> [Constraint] {
     constraints.filter { $0.holds(in: release) }
   }
 
   /// The values that the parser accepts; it refuses a file with any other, even on reload.
-  public func parsedValues(in release: Release) -> ValueSet {
+  package func parsedValues(in release: Release) -> ValueSet {
     let refusal = constraints.first { $0.otherwise == .refusedByParser && $0.holds(in: release) }
     return refusal?.values ?? ValueSet(storedAs: types[release])
   }
 
   /// The values that make sense for the key with a transport; nil stands for any transport.
-  public func meantValues(transport: Transport? = nil, in release: Release) -> ValueSet {
+  package func meantValues(transport: Transport? = nil, in release: Release) -> ValueSet {
     if let transport {
       let ofTransport = constraints.first { constraint in
         guard let limitedTransports = constraint.transportList else { return false }
@@ -165,7 +165,7 @@ extension CatalogueKey {
 
 extension ValueSet {
   /// The values that the parser can store as `type`.
-  public init(storedAs type: CmapType) {
+  package init(storedAs type: CmapType) {
     self =
       switch type {
       case .int8: .number(min: Int64(Int8.min), max: UInt64(Int8.max))

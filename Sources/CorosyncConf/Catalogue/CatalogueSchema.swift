@@ -3,8 +3,8 @@
 /// The top level has `format` (1; higher if the structure changes), `sections` and `keys`. The
 /// facts are those of the newest version. `earlier` lists older values, each with `before`, the
 /// first version that no longer had the value. Members without a value are left out.
-public struct CatalogueSchema: Sendable, Encodable {
-  public func encode(to encoder: any Encoder) throws {
+package struct CatalogueSchema: Sendable, Encodable {
+  package func encode(to encoder: any Encoder) throws {
     let schema: JSONObject = [
       "format": 1, "sections": Catalogue.sections.map(\.schema),
       "keys": Catalogue.keys.map(\.schema),
@@ -16,7 +16,7 @@ public struct CatalogueSchema: Sendable, Encodable {
 extension Catalogue {
   /// The catalogue as data for other programs, in a structure that does not depend on the Swift
   /// types.
-  public static var schema: CatalogueSchema { CatalogueSchema() }
+  package static var schema: CatalogueSchema { CatalogueSchema() }
 }
 
 /// Returns nil for false, so that the member is left out.

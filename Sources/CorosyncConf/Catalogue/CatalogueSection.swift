@@ -1,9 +1,9 @@
 /// A section that a corosync configuration can have.
-public struct CatalogueSection: Sendable, Hashable {
+package struct CatalogueSection: Sendable, Hashable {
   /// The way in which the daemon combines several sections with the same path.
   ///
   /// For example, it merges or numbers them.
-  public enum Repetition: Sendable, Hashable {
+  package enum Repetition: Sendable, Hashable {
     /// The sections are merged; the last value of a key counts.
     case merged
     /// The sections stay separate, and each is numbered by its position in the file.
@@ -15,16 +15,16 @@ public struct CatalogueSection: Sendable, Hashable {
   }
 
   /// The path, such as `totem.interface`; empty for the top level.
-  public let name: String
+  package let name: String
 
   /// The way in which the daemon combines several sections with this path.
-  public let repetition: Repetition
+  package let repetition: Repetition
 
   /// The purpose of the section, in one sentence.
-  public let summary: String
+  package let summary: String
 
   /// True if only versions before 3 read the section.
-  public let isLegacy: Bool
+  package let isLegacy: Bool
 
   init(
     _ name: String, _ summary: String, _ repetition: Repetition = .merged, isLegacy: Bool = false
@@ -36,18 +36,18 @@ public struct CatalogueSection: Sendable, Hashable {
   }
 
   /// The path of the enclosing section; nil for the top level.
-  public var parent: String? {
+  package var parent: String? {
     guard !name.isEmpty else { return nil }
     return name.split(separator: ".").dropLast().joined(separator: ".")
   }
 
   /// The keys of the section, in the catalogue's order; may be empty.
-  public var keys: [CatalogueKey] { Catalogue.keys.filter { $0.section == name } }
+  package var keys: [CatalogueKey] { Catalogue.keys.filter { $0.section == name } }
 }
 
 extension Catalogue {
   /// All known sections, in the order of the manual page, legacy ones last.
-  public static let sections: [CatalogueSection] = [
+  package static let sections: [CatalogueSection] = [
     CatalogueSection("", "Top level of the file."),
     CatalogueSection("totem", "The totem protocol: cluster name, transport, encryption, timers."),
     CatalogueSection("totem.interface", "Settings of one link.", .identified(by: ["linknumber"])),
@@ -96,7 +96,7 @@ extension Catalogue {
   ]
 
   /// The section with a path; nil if the catalogue does not have it.
-  public static func section(_ path: String) -> CatalogueSection? {
+  package static func section(_ path: String) -> CatalogueSection? {
     SectionPathWithFacts.named(path)?.known
   }
 }

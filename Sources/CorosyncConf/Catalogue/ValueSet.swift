@@ -1,7 +1,7 @@
 /// The values that make sense for a key, as far as a single value can be judged.
 ///
 /// Examples are a range and a list of words.
-public indirect enum ValueSet: Sendable, Hashable {
+package indirect enum ValueSet: Sendable, Hashable {
   /// Any text, even an empty one.
   case anything
   /// A decimal integer from `min` to `max`, as C's `strtoll` reads it.
@@ -43,7 +43,7 @@ public indirect enum ValueSet: Sendable, Hashable {
   static func words(_ words: String...) -> ValueSet { .words(words, ignoringCase: false) }
 
   /// True if the set contains a value; nil if that depends on the host or on looking up a name.
-  public func contains(_ text: String) -> Bool? {
+  package func contains(_ text: String) -> Bool? {
     switch self {
     case .anything: true
     case .number(let min, let max):
@@ -73,7 +73,7 @@ public indirect enum ValueSet: Sendable, Hashable {
   }
 
   /// The words to choose from; empty if the set has none.
-  public var words: [String] {
+  package var words: [String] {
     switch self {
     case .words(let words, _): words
     case .oneOf(let sets): sets.flatMap(\.words)

@@ -7,7 +7,7 @@ public final class Configuration: Sendable {
   /// The parsed file.
   public let document: Document
   /// The keys that the daemon makes of the file.
-  public let projection: Projection
+  package let projection: Projection
 
   /// The settings of the protocol, from the section `totem`.
   public let totem: Totem
@@ -34,7 +34,7 @@ public final class Configuration: Sendable {
   ///
   /// The first node needs a name or an address on link 0. If it has neither, the daemon continues
   /// as if there were no nodelist. Source: the daemon's `totem_config_read`.
-  public let nodeListCounts: Bool
+  package let nodeListCounts: Bool
 
   private let madeIndex = LazyValue<DocumentIndex>()
   private let madeSecrets = LazyValue<Secrets>()
@@ -46,7 +46,7 @@ public final class Configuration: Sendable {
   }
 
   /// Creates a configuration from a parsed file and the projection that was made of it.
-  public init(_ document: Document, projection: Projection) {
+  package init(_ document: Document, projection: Projection) {
     self.document = document
     self.projection = projection
     totem = Totem(projection)
@@ -90,7 +90,7 @@ public final class Configuration: Sendable {
   public var index: DocumentIndex { madeIndex { DocumentIndex(document, projection.sections) } }
 
   /// The sections of each node, by the node's position, as indices in ``Document/sections``.
-  public var nodeSections: [Int: [Int]] { madeNodeSections { projection.nodeSections } }
+  package var nodeSections: [Int: [Int]] { madeNodeSections { projection.nodeSections } }
 }
 
 extension Configuration {

@@ -5,16 +5,16 @@
 /// only the value that counts. `nodelist.node`, `totem.interface` with its `member`,
 /// `logging.logger_subsys` and `logging.logging_daemon` are lists of sections; `uidgid.uid` and
 /// `uidgid.gid` are lists of numbers.
-public enum ConfigurationTree: Sendable, Hashable {
+package enum ConfigurationTree: Sendable, Hashable {
   /// A key or section inside a section.
-  public struct Member: Sendable, Hashable {
+  package struct Member: Sendable, Hashable {
     /// The name of the key or section.
-    public let name: String
+    package let name: String
     /// The value of the key, or the content of the section.
-    public let tree: ConfigurationTree
+    package let tree: ConfigurationTree
 
     /// Creates a member from its name and content.
-    public init(_ name: String, _ tree: ConfigurationTree) {
+    package init(_ name: String, _ tree: ConfigurationTree) {
       self.name = name
       self.tree = tree
     }
@@ -35,7 +35,7 @@ public enum ConfigurationTree: Sendable, Hashable {
   /// Creates the tree of a configuration.
   ///
   /// Secrets such as `totem.key` are hidden unless `showsSecrets` is true.
-  public init(_ projection: Projection, showsSecrets: Bool = false) {
+  package init(_ projection: Projection, showsSecrets: Bool = false) {
     var builder = CmapKeyTreeBuilder(projection)
     for entry in projection.entries {
       let isHidden =
@@ -61,7 +61,7 @@ extension ConfigurationTree: Encodable {
   ///
   /// Values are numbers if the daemon stores numbers, otherwise strings, with U+FFFD for bytes that
   /// are not UTF-8. A secret is null.
-  public func encode(to encoder: any Encoder) throws {
+  package func encode(to encoder: any Encoder) throws {
     switch self {
     case .value(let value): try Self.encode(value, to: encoder)
     case .secret:

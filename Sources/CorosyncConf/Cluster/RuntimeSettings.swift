@@ -3,30 +3,30 @@
 /// The daemon shows them as `runtime.config.totem.*`, with the same names and types. Constant
 /// defaults come from the ``Catalogue``, computed ones from ``Timers``. Source: the daemon's
 /// `totem_volatile_config_read` and `calc_knet_ping_timers`.
-public struct RuntimeSettings: Sendable, Hashable {
+package struct RuntimeSettings: Sendable, Hashable {
   /// One setting.
-  public struct Setting: Sendable, Hashable {
+  package struct Setting: Sendable, Hashable {
     /// The name, such as `runtime.config.totem.token`.
-    public let key: CmapKey
+    package let key: CmapKey
 
     /// The value in use.
-    public let value: CmapValue
+    package let value: CmapValue
 
     /// The name without `runtime.config.totem.`, which is also its name in the section `totem`.
     ///
     /// The settings of links start with `interface.LINK.`.
-    public var name: Substring { key.description.dropFirst(RuntimeSettings.prefix.count) }
+    package var name: Substring { key.description.dropFirst(RuntimeSettings.prefix.count) }
   }
 
   private static let prefix = "runtime.config.totem."
 
   /// The settings, sorted by name.
-  public let settings: [Setting]
+  package let settings: [Setting]
 
   /// Computes the settings of a daemon that has just started.
   ///
   /// Assumes the corosync version for which the document was parsed.
-  public init(_ configuration: Configuration) {
+  package init(_ configuration: Configuration) {
     let release = configuration.document.release
     var values = Self.computed(configuration.timers)
     for name in Self.withConstantDefault + Self.switches {
@@ -116,5 +116,5 @@ extension CatalogueKey {
 
 extension Configuration {
   /// The totem settings in effect.
-  public var runtimeSettings: RuntimeSettings { RuntimeSettings(self) }
+  package var runtimeSettings: RuntimeSettings { RuntimeSettings(self) }
 }

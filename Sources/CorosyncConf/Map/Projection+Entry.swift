@@ -1,6 +1,6 @@
 extension Projection {
   /// The file that a key or problem comes from.
-  public enum Source: Sendable, Hashable {
+  package enum Source: Sendable, Hashable {
     /// The main configuration file.
     case main
     /// A file of `uidgid.d`, by its index in the list given to ``Projection``.
@@ -8,25 +8,25 @@ extension Projection {
   }
 
   /// The line that a value comes from.
-  public struct Origin: Sendable, Hashable {
+  package struct Origin: Sendable, Hashable {
     /// The index in ``Document/lines``.
-    public let line: Int
+    package let line: Int
 
     /// The byte range of the value; empty for an empty value.
-    public let range: Range<Int>
+    package let range: Range<Int>
 
     /// The file that contains the line.
-    public let source: Source
+    package let source: Source
   }
 
   /// A key of the configuration map with its value.
-  public struct Entry: Sendable, Hashable {
+  package struct Entry: Sendable, Hashable {
     /// The name of the key in the daemon's map.
-    public let key: CmapKey
+    package let key: CmapKey
     /// The value, with the type that the daemon stores.
-    public let value: CmapValue
+    package let value: CmapValue
     /// The line that the value comes from.
-    public let origin: Origin
+    package let origin: Origin
 
     /// The node, link or key of the catalogue that the name stands for.
     let place: ParsedKeyName
@@ -129,11 +129,11 @@ extension Projection.Entry: CustomStringConvertible {
   /// The entry as corosync-cmapctl(8) prints it, such as `totem.token (u32) = 1000`.
   ///
   /// The bytes of a string are not escaped.
-  public var cmapctlLine: [UInt8] {
+  package var cmapctlLine: [UInt8] {
     Array("\(key.description) (\(value.type.label)) = ".utf8)
       + (value.stringBytes ?? Array(value.description.utf8))
   }
 
   /// The entry as corosync-cmapctl(8) prints it, escaped for a terminal.
-  public var description: String { escaped(cmapctlLine) }
+  package var description: String { escaped(cmapctlLine) }
 }

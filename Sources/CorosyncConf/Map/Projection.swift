@@ -7,20 +7,20 @@
 ///
 /// Source: `main_config_parser_cb` and `uidgid_config_parser_cb` in `exec/coroparse.c`, by the
 /// rules of ``Document/release``.
-public struct Projection: Sendable {
+package struct Projection: Sendable {
   /// The entries, one for each key, sorted by the bytes of the key.
-  public let entries: [Entry]
+  package let entries: [Entry]
 
   /// The values and sections that the daemon refuses, in the order in which it finds them.
   ///
   /// Lines that it can't parse are in ``Document/problems``.
-  public let problems: [ValueProblem]
+  package let problems: [ValueProblem]
 
   /// The nodes, links and other special sections of the file, in order.
-  public let instances: [SectionInstance]
+  package let instances: [SectionInstance]
 
   /// The error at which the daemon stops; nil if it accepts the configuration.
-  public let firstRefusal: Refusal?
+  package let firstRefusal: Refusal?
 
   let release: Release
 
@@ -45,7 +45,7 @@ public struct Projection: Sendable {
   ///     for the same version.
   ///   - users: The lookup for the names of users and groups in `uidgid` sections.
   ///   - knet: The libraries that libknet can use on the daemon's host.
-  public init(
+  package init(
     _ document: Document, uidgidFiles: [UidgidFile] = [], users: UserLookup = .unchecked,
     knet: KnetLibrary = .debian12
   ) {
@@ -86,7 +86,7 @@ public struct Projection: Sendable {
   }
 
   /// The entry of a key; nil if the file does not set the key.
-  public subscript(key: CmapKey) -> Entry? {
+  package subscript(key: CmapKey) -> Entry? {
     if let number = Catalogue.mapNames[key.description] { return entry(ofCatalogueKey: number) }
     let index = firstIndex(notBefore: key.description)
     return index < entries.count && entries[index].key == key ? entries[index] : nil
@@ -101,10 +101,10 @@ public struct Projection: Sendable {
   }
 
   /// The value of a key; nil if the file does not set the key.
-  public func value(_ key: CmapKey) -> CmapValue? { self[key]?.value }
+  package func value(_ key: CmapKey) -> CmapValue? { self[key]?.value }
 
   /// The entries whose keys start with `prefix`, such as `nodelist.node.0.`; all if it is empty.
-  public func entries(prefix: String) -> ArraySlice<Entry> {
+  package func entries(prefix: String) -> ArraySlice<Entry> {
     // The entries are sorted, so those with the prefix follow each other.
     let start = firstIndex(notBefore: prefix)
     let text = prefix.utf8
@@ -124,15 +124,15 @@ public struct Projection: Sendable {
 }
 
 /// A file in the directory `uidgid.d` beside the configuration.
-public struct UidgidFile: Sendable {
+package struct UidgidFile: Sendable {
   /// The file's name, for messages.
-  public let name: String
+  package let name: String
 
   /// The parsed file.
-  public let document: Document
+  package let document: Document
 
   /// Creates a file from its name and its parsed content.
-  public init(name: String, document: Document) {
+  package init(name: String, document: Document) {
     self.name = name
     self.document = document
   }
@@ -140,9 +140,9 @@ public struct UidgidFile: Sendable {
 
 extension Projection {
   /// A section with a special meaning, such as a node or link.
-  public struct SectionInstance: Sendable, Hashable {
+  package struct SectionInstance: Sendable, Hashable {
     /// The meaning of the section in the daemon's map.
-    public enum Role: Sendable, Hashable {
+    package enum Role: Sendable, Hashable {
       /// A node with the keys `nodelist.node.POSITION.*`; an empty section adds no keys to the map.
       ///
       /// Up to 3.1.9 a subsection ends its node, so one section can become several nodes.
@@ -162,10 +162,10 @@ extension Projection {
     }
 
     /// The index in ``Document/sections``.
-    public let section: Int
+    package let section: Int
 
     /// The meaning of the section in the daemon's map.
-    public let role: Role
+    package let role: Role
 
     var isInterface: Bool { if case .interface = role { true } else { false } }
   }
@@ -173,7 +173,7 @@ extension Projection {
   /// The sections of each node, by the node's position and in the order of the file.
   ///
   /// A position has several sections if a second `nodelist` section starts again at 0.
-  public var nodeSections: [Int: [Int]] {
+  package var nodeSections: [Int: [Int]] {
     instances.reduce(into: [:]) { sections, instance in
       if case .node(let position) = instance.role {
         sections[position, default: []].append(instance.section)
@@ -182,7 +182,7 @@ extension Projection {
   }
 
   /// The `interface` sections of each link, by its number and in the order of the file.
-  public var interfaceSections: [UInt8: [Int]] {
+  package var interfaceSections: [UInt8: [Int]] {
     instances.reduce(into: [:]) { sections, instance in
       if case .interface(let link) = instance.role {
         sections[link, default: []].append(instance.section)

@@ -1,12 +1,12 @@
 /// The error at which the daemon stops reading and refuses the configuration, or crashes.
-public enum Refusal: Sendable, Hashable {
+package enum Refusal: Sendable, Hashable {
   /// The daemon can't parse the line.
   case syntax(SyntaxProblem, Projection.Source)
   /// The daemon can't store the value or section.
   case value(ValueProblem)
 
   /// The line number that the daemon prints.
-  public var daemonLine: Int {
+  package var daemonLine: Int {
     switch self {
     case .syntax(let problem, _): problem.daemonLine
     case .value(let problem): problem.daemonLine
@@ -14,7 +14,7 @@ public enum Refusal: Sendable, Hashable {
   }
 
   /// The file that contains the error.
-  public var source: Projection.Source {
+  package var source: Projection.Source {
     switch self {
     case .syntax(_, let source): source
     case .value(let problem): problem.source

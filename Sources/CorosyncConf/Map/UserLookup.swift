@@ -3,9 +3,9 @@ import Glibc
 /// A lookup for the names of users and groups.
 ///
 /// The daemon looks up the names in `uidgid` sections on its host while it reads the file.
-public struct UserLookup: Sendable {
+package struct UserLookup: Sendable {
   /// The result of looking up a name.
-  public enum Answer: Sendable, Hashable {
+  package enum Answer: Sendable, Hashable {
     /// The id of the user or group.
     case id(UInt32)
     /// The host does not have the name, so the daemon refuses the file.
@@ -20,7 +20,7 @@ public struct UserLookup: Sendable {
   let group: @Sendable (_ name: [UInt8]) -> Answer
 
   /// Creates a lookup from two functions that take the bytes of a name.
-  public init(
+  package init(
     user: @escaping @Sendable (_ name: [UInt8]) -> Answer,
     group: @escaping @Sendable (_ name: [UInt8]) -> Answer
   ) {
@@ -29,7 +29,7 @@ public struct UserLookup: Sendable {
   }
 
   /// A lookup that accepts every name, but finds no id.
-  public static let unchecked = UserLookup(user: { _ in .unchecked }, group: { _ in .unchecked })
+  package static let unchecked = UserLookup(user: { _ in .unchecked }, group: { _ in .unchecked })
 }
 
 #if Runtime
@@ -38,7 +38,7 @@ extension UserLookup {
   ///
   /// Gives ``Answer/unchecked`` if the lookup fails. Without the package trait `Runtime` it accepts
   /// every name, because a fully static program can't rely on the C library's lookups.
-  public static let system = UserLookup(
+  package static let system = UserLookup(
     user: { name in
       var record = passwd()
       return answer(name) { name, buffer, size in
@@ -84,7 +84,7 @@ extension UserLookup {
 extension UserLookup {
   /// A lookup that accepts every name, because a fully static program can't rely on the C library's
   /// lookups.
-  public static let system = unchecked
+  package static let system = unchecked
 
   package static func name(ofUser _: UInt32) -> String? { nil }
 }

@@ -1,7 +1,7 @@
 /// A value or section that the daemon's parser refuses, although the line can be parsed.
-public struct ValueProblem: Sendable, Hashable {
+package struct ValueProblem: Sendable, Hashable {
   /// The reason why the daemon's parser refuses a value or section.
-  public enum Kind: Error, Sendable, Hashable {
+  package enum Kind: Error, Sendable, Hashable {
     /// The value is not an integer within these limits.
     case integerRange(min: Int64, max: Int64)
     /// The value is not an unsigned 64-bit number.
@@ -57,24 +57,24 @@ public struct ValueProblem: Sendable, Hashable {
   }
 
   /// The reason why the daemon's parser refuses the value or section.
-  public let kind: Kind
+  package let kind: Kind
 
   /// The name of the key in the daemon's map, such as `nodelist.node.0.nodeid`; for a section its
   /// path.
-  public let key: [UInt8]
+  package let key: [UInt8]
 
   /// The value as written in the file; empty for a section.
-  public let value: [UInt8]
+  package let value: [UInt8]
 
   /// The index in ``Document/lines``.
-  public let line: Int
+  package let line: Int
 
   /// The bytes at fault: the value, the key, or the section's name or closing brace.
-  public let range: Range<Int>
+  package let range: Range<Int>
 
   /// The file that contains the line.
-  public let source: Projection.Source
+  package let source: Projection.Source
 
   /// The line number that the daemon prints.
-  public var daemonLine: Int { line + 1 }
+  package var daemonLine: Int { line + 1 }
 }

@@ -55,7 +55,7 @@ public struct Hazard: Sendable, Hashable {
 /// A check for one kind of danger in the replacement of a configuration by another.
 ///
 /// Most are named for their id: `QuorumLostHazard` finds `quorum-lost`.
-public protocol HazardRule: Sendable {
+package protocol HazardRule: Sendable {
   /// The names of the rule's hazards, such as `link-address-changed`; at least one.
   static var ids: [Hazard.ID] { get }
 
@@ -69,7 +69,7 @@ public protocol HazardRule: Sendable {
 }
 
 extension HazardRule {
-  public static var kind: Hazard.Kind { .accepted }
+  package static var kind: Hazard.Kind { .accepted }
 
   /// Creates a hazard with the rule's first name.
   static func hazard(_ message: String, advice: String, at range: Range<Int>? = nil) -> Hazard {
@@ -80,10 +80,10 @@ extension HazardRule {
 /// The rules that check a change of a running cluster's configuration.
 public struct HazardRuleSet: Sendable {
   /// The rules in the order in which they are applied.
-  public let rules: [any HazardRule.Type]
+  package let rules: [any HazardRule.Type]
 
   /// Creates a set of rules.
-  public init(_ rules: [any HazardRule.Type]) { self.rules = rules }
+  package init(_ rules: [any HazardRule.Type]) { self.rules = rules }
 
   /// All rules.
   public static let standard = HazardRuleSet([
@@ -115,7 +115,7 @@ public struct HazardRuleSet: Sendable {
   }
 
   /// Returns these rules without those that have any of the ids.
-  public func without(_ ids: Set<Hazard.ID>) -> HazardRuleSet {
+  package func without(_ ids: Set<Hazard.ID>) -> HazardRuleSet {
     HazardRuleSet(rules.filter { ids.isDisjoint(with: $0.ids) })
   }
 
@@ -129,7 +129,7 @@ public struct HazardRuleSet: Sendable {
   /// Returns the hazards of a change, in the order of the rules.
   ///
   /// A warning of `lint` is left out if another hazard is about the same value.
-  public func hazards(of subject: HazardSubject) -> [Hazard] {
+  package func hazards(of subject: HazardSubject) -> [Hazard] {
     rules.flatMap { $0.hazards(of: subject) }.withoutRepeatedMistakes
   }
 }

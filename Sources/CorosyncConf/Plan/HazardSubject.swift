@@ -1,18 +1,18 @@
 /// The input of a hazard rule: a configuration, the one that replaces it, and the running cluster.
-public struct HazardSubject: Sendable {
+package struct HazardSubject: Sendable {
   /// The configuration before the change.
-  public let old: Configuration
+  package let old: Configuration
   /// The configuration that replaces the old one.
-  public let new: Configuration
+  package let new: Configuration
 
   /// The running cluster; nil if it could not be asked, so that only the files count.
-  public let cluster: ClusterState?
+  package let cluster: ClusterState?
 
   /// Facts about the host of the daemon that was asked; nil if they are unknown.
-  public let host: HostFacts?
+  package let host: HostFacts?
 
   /// Facts and choices beyond the file, for the rules that check the new file.
-  public package(set) var options: RuleOptions
+  package var options: RuleOptions
 
   /// True if the change reaches the nodes only through the shared file of Proxmox VE.
   package var changesOnlySharedFile = false
@@ -29,7 +29,7 @@ public struct HazardSubject: Sendable {
   package var runningDeviceTimeout: UInt32?
 
   /// Creates a subject from a change and what is known of the cluster and this host.
-  public init(
+  package init(
     from old: Configuration, to new: Configuration, cluster: ClusterState? = nil,
     host: HostFacts? = nil, options: RuleOptions = RuleOptions()
   ) {

@@ -1,9 +1,9 @@
 /// Facts about the host of a daemon that its configuration file does not contain.
-public struct HostFacts: Sendable, Hashable {
+package struct HostFacts: Sendable, Hashable {
   /// The key file that a configuration uses.
-  public struct KeyFile: Sendable, Hashable {
+  package struct KeyFile: Sendable, Hashable {
     /// The content of a key file, as far as it matters.
-    public enum Content: Sendable, Hashable {
+    package enum Content: Sendable, Hashable {
       /// A readable file with this number of bytes.
       case bytes(Int)
       /// An unreadable file, with the reason.
@@ -11,15 +11,15 @@ public struct HostFacts: Sendable, Hashable {
     }
 
     /// The path of the file.
-    public let path: String
+    package let path: String
     /// The content of the file.
-    public let content: Content
+    package let content: Content
 
     /// The permission bits of the file; nil if they are unknown.
-    public let permissions: UInt32?
+    package let permissions: UInt32?
 
     /// Creates a key file from what was found at its path.
-    public init(path: String, content: Content, permissions: UInt32? = nil) {
+    package init(path: String, content: Content, permissions: UInt32? = nil) {
       self.path = path
       self.content = content
       self.permissions = permissions
@@ -40,13 +40,13 @@ public struct HostFacts: Sendable, Hashable {
   }
 
   /// The key file; nil if the new configuration needs none, or if nobody read it.
-  public let keyFile: KeyFile?
+  package let keyFile: KeyFile?
 
   /// The faults that keep the daemon from reading the files of `uidgid.d`, a clause for each.
-  public let uidgidFaults: [String]
+  package let uidgidFaults: [String]
 
   /// The host as a node of the cluster; nil if the host is not a node, or if its node is unknown.
-  public let machine: Machine?
+  package let machine: Machine?
 
   /// The file names of the installed plugins of libknet; nil if they are unknown.
   package var knetPlugins: [String]?
@@ -55,12 +55,12 @@ public struct HostFacts: Sendable, Hashable {
   package var volatilePaths: [String] = []
 
   /// This machine as a node of the running cluster.
-  public struct Machine: Sendable, Hashable {
+  package struct Machine: Sendable, Hashable {
     /// The id of the node.
-    public let node: NodeID
+    package let node: NodeID
 
     /// The addresses of the machine's interfaces; empty if they are unknown.
-    public let addresses: [IPAddress]
+    package let addresses: [IPAddress]
 
     /// The host name, as `uname -n` prints it; nil if it is unknown.
     package var hostName: String?
@@ -90,14 +90,14 @@ public struct HostFacts: Sendable, Hashable {
     package var workloadReadFailures: [String] = []
 
     /// Creates a machine from its node id and the addresses of its interfaces.
-    public init(node: NodeID, addresses: [IPAddress]) {
+    package init(node: NodeID, addresses: [IPAddress]) {
       self.node = node
       self.addresses = addresses
     }
   }
 
   /// Creates facts about a host; all of them may be missing.
-  public init(keyFile: KeyFile? = nil, uidgidFaults: [String] = [], machine: Machine? = nil) {
+  package init(keyFile: KeyFile? = nil, uidgidFaults: [String] = [], machine: Machine? = nil) {
     self.keyFile = keyFile
     self.uidgidFaults = uidgidFaults
     self.machine = machine

@@ -32,7 +32,7 @@ public struct Migration: Sendable, Hashable {
   /// Compares the addresses that the daemons use and those that host names resolve to, as far as
   /// the subject knows them. Throws ``MigrationError`` if the change is impossible without stopping
   /// corosync.
-  public init(_ subject: HazardSubject, rules: HazardRuleSet = .standard) throws(MigrationError) {
+  package init(_ subject: HazardSubject, rules: HazardRuleSet = .standard) throws(MigrationError) {
     let hazards = rules.hazards(of: subject)
     let unavoidableRefusal = hazards.first { $0.kind == .refusedByReload && !$0.isRemovedBySteps }
     if let unavoidableRefusal { throw .notInSteps(unavoidableRefusal) }

@@ -84,7 +84,7 @@ public final class Plan: Sendable {
   /// Creates the plan for daemons of the version that the subject's new file was read for.
   ///
   /// Only the top-level sections in `sections` are compared; nil compares all.
-  public init(
+  package init(
     _ subject: HazardSubject, rules: HazardRuleSet = .standard, in sections: Set<String>? = nil
   ) {
     let old = subject.old

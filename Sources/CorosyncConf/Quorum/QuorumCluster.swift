@@ -8,9 +8,9 @@
 /// the lowest one. The order matters in one case: if a membership with `wait_for_all` loses a node
 /// and gains another, the votes are enough only after the message of the new node. Source: the
 /// daemon's exec/votequorum.c, exec/sync.c; corosync-qnetd's algorithms.
-public struct QuorumCluster: Sendable {
+package struct QuorumCluster: Sendable {
   /// The settings with which the nodes start.
-  public let settings: QuorumSettings
+  package let settings: QuorumSettings
 
   /// The state of each running node, by its *place*, which is its index in `settings.members`.
   ///
@@ -28,7 +28,7 @@ public struct QuorumCluster: Sendable {
   private var loadedSettings: QuorumSettings
 
   /// Creates a cluster in which no node runs yet.
-  public init(_ settings: QuorumSettings) {
+  package init(_ settings: QuorumSettings) {
     self.settings = settings
     loadedSettings = settings
     nodes = VotequorumOfAllNodes(count: settings.members.count)
@@ -37,7 +37,7 @@ public struct QuorumCluster: Sendable {
   }
 
   /// Creates a cluster in which all nodes run, and see each other and the device.
-  public static func running(_ settings: QuorumSettings) -> QuorumCluster {
+  package static func running(_ settings: QuorumSettings) -> QuorumCluster {
     var cluster = QuorumCluster(settings)
     cluster.form([settings.ids])
     return cluster
@@ -50,7 +50,7 @@ extension QuorumCluster {
   /// A node in a group starts if it did not run, and a node in no group dies. The nodes in `device`
   /// see the device; nil means all of them. Unknown ids are ignored, and a node in two groups
   /// belongs to the first one.
-  public mutating func form(_ partition: [Set<NodeID>], device reach: Set<NodeID>? = nil) {
+  package mutating func form(_ partition: [Set<NodeID>], device reach: Set<NodeID>? = nil) {
     let newGroups = places(of: partition)
     separate(into: newGroups)
     for group in newGroups {
@@ -104,7 +104,7 @@ extension QuorumCluster {
   }
 
   /// Shuts nodes down cleanly; without `allow_downscale` this is like a failure.
-  public mutating func leave(_ ids: Set<NodeID>) {
+  package mutating func leave(_ ids: Set<NodeID>) {
     for place in nodes.places where ids.contains(settings.members[place].id) {
       guard nodes[place]?.rules.allowsDownscale == true else { continue }
       nodes.divide { $0 == place }
@@ -115,7 +115,7 @@ extension QuorumCluster {
   }
 
   /// Ends the window of `last_man_standing` on all nodes.
-  public mutating func passWindow() {
+  package mutating func passWindow() {
     nodes.change { if $0.isLastManTimerSet { $0.endLastManWindow() } }
     if let device { askDevice(device.connected, changed: []) }
   }
@@ -124,7 +124,7 @@ extension QuorumCluster {
   ///
   /// Votes and expected votes change at once, but not the options that are read only at a start.
   /// Nodes that are missing in the new settings keep running with their votes.
-  public mutating func reload(_ new: QuorumSettings) {
+  package mutating func reload(_ new: QuorumSettings) {
     loadedSettings = new
     // The order of the messages matters during a reload, so equal nodes can end in different
     // states: one may lose quorum for a moment, while another has heard of the new votes in time.
@@ -150,12 +150,12 @@ extension QuorumCluster {
 
 extension QuorumCluster {
   /// The running nodes, in their groups.
-  public var partition: [Set<NodeID>] {
+  package var partition: [Set<NodeID>] {
     groups.map { Set($0.map { settings.members[$0].id }) }
   }
 
   /// The decision of each group, in the order of ``partition``.
-  public var verdicts: [QuorumVerdict] { groups.map { verdict(of: $0) } }
+  package var verdicts: [QuorumVerdict] { groups.map { verdict(of: $0) } }
 
   private func verdict(of group: [Int]) -> QuorumVerdict {
     let quorate = settings.isVoting ? group.filter(nodes.isQuorate) : group
@@ -172,7 +172,7 @@ extension QuorumCluster {
   }
 
   /// True if there is a group in which all nodes are quorate.
-  public var hasQuorum: Bool { verdicts.contains(where: \.isQuorate) }
+  package var hasQuorum: Bool { verdicts.contains(where: \.isQuorate) }
 }
 
 extension QuorumCluster {

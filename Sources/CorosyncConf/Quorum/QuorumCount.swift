@@ -1,26 +1,26 @@
 /// The votes and the quorum that votequorum counts if all nodes and the device are present.
-public struct QuorumCount: Sendable, Hashable {
+package struct QuorumCount: Sendable, Hashable {
   /// The votes of the nodes and the device.
-  public let votes: UInt32
+  package let votes: UInt32
 
   /// The expected votes.
-  public let expectedVotes: UInt32
+  package let expectedVotes: UInt32
 
   /// The votes needed for quorum, cut to eight bits as in the daemon.
-  public let quorum: UInt32
+  package let quorum: UInt32
 
   /// True if the votes needed for quorum do not fit into eight bits.
   var isCut: Bool { Self.majority(of: expectedVotes) > UInt32(UInt8.max) }
 
   /// The smallest number that is more than half of `votes`.
-  public static func majority(of votes: UInt32) -> UInt32 { (votes &+ 2) / 2 }
+  package static func majority(of votes: UInt32) -> UInt32 { (votes &+ 2) / 2 }
 }
 
 extension QuorumSettings {
   /// The votes if all nodes and the device are present.
   ///
   /// Takes time linear in the number of nodes. For partitions, use ``QuorumCluster``.
-  public var count: QuorumCount {
+  package var count: QuorumCount {
     let node = members.isEmpty ? nil : Votequorum(amongAllOf: self)
     return QuorumCount(
       votes: votesOfNodes &+ (votesOfDevice ?? 0), expectedVotes: node?.expected ?? 0,
@@ -28,7 +28,7 @@ extension QuorumSettings {
   }
 
   /// The sum of the nodes' votes, which wraps at 32 bits as in the daemon.
-  public var votesOfNodes: UInt32 { members.reduce(0) { $0 &+ $1.votes } }
+  package var votesOfNodes: UInt32 { members.reduce(0) { $0 &+ $1.votes } }
 
   /// True if the nodes have one vote on average, so that the daemon can compute the device's votes.
   var hasOneVotePerNode: Bool { UInt32(clamping: members.count) == votesOfNodes }
@@ -44,7 +44,7 @@ extension QuorumSettings {
   }
 
   /// The votes of the device; nil if there is no device or the daemon can't compute its votes.
-  public var votesOfDevice: UInt32? {
+  package var votesOfDevice: UInt32? {
     guard let device else { return nil }
     if let written = device.votes { return written }
     let computed = deviceVotesAdded

@@ -1,5 +1,5 @@
 /// A danger that the quorum settings of one file allow: split brain, or never having quorum.
-public enum QuorumDanger: Sendable, Hashable {
+package enum QuorumDanger: Sendable, Hashable {
   /// Split brain: two partitions are quorate at the same time.
   case splitBrain(Split)
 
@@ -7,14 +7,14 @@ public enum QuorumDanger: Sendable, Hashable {
   case neverQuorate(QuorumVerdict)
 
   /// Two partitions that are both quorate.
-  public struct Split: Sendable, Hashable {
+  package struct Split: Sendable, Hashable {
     /// The nodes of the smaller partition; other nodes with the same roles would give the same
     /// result.
-    public let part: [NodeID]
+    package let part: [NodeID]
     /// The state of the cluster before the split.
-    public let history: QuorumSettings.History
+    package let history: QuorumSettings.History
     /// True if the other nodes fail one after another, and then start without this partition.
-    public var isInARow = false
+    package var isInARow = false
   }
 }
 
@@ -24,7 +24,7 @@ extension QuorumSettings {
   /// Two nodes with `two_node` and one vote each both stay quorate when they lose contact. This is
   /// the purpose of the option, and is no danger because fencing stops one of them. It is a danger
   /// if each of them can become quorate alone after a start.
-  public var danger: QuorumDanger? {
+  package var danger: QuorumDanger? {
     guard startFaults.isEmpty, !members.isEmpty else { return nil }
     let running = QuorumCluster.running(self)
     if !running.hasQuorum { return running.verdicts.first.map { .neverQuorate($0) } }

@@ -12,7 +12,7 @@ public struct QuorumRole: Sendable, Hashable {
 
 extension QuorumSettings {
   /// The nodes grouped by role; each node that breaks ties has a role of its own.
-  public var roles: [QuorumRole] { roles(among: ids) }
+  package var roles: [QuorumRole] { roles(among: ids) }
 
   /// The ``roles`` if only these nodes are running.
   func roles(among running: Set<NodeID>) -> [QuorumRole] {

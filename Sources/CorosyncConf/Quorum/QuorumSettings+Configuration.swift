@@ -95,18 +95,18 @@ extension QuorumDeviceSettings {
 /// The options in effect, some of which corosync turns on or off by itself.
 extension QuorumSettings {
   /// True if `wait_for_all` is in effect; if that key is missing, it has the value of `two_node`.
-  public var isWaitingForAll: Bool { waitForAll ?? twoNode }
+  package var isWaitingForAll: Bool { waitForAll ?? twoNode }
 
   /// True if `two_node` is in effect; a tie breaker turns it off.
-  public var isTwoNodeInEffect: Bool { twoNode && tieBreaker == .off }
+  package var isTwoNodeInEffect: Bool { twoNode && tieBreaker == .off }
 
   /// True if `last_man_standing` is in effect; a node with more than one vote turns it off.
-  public var isLastManStandingInEffect: Bool {
+  package var isLastManStandingInEffect: Bool {
     lastManStanding && !members.contains { $0.votes > 1 }
   }
 
   /// The tie breaker in effect.
-  public var effectiveTieBreaker: AutoTieBreaker { isTieBreakerOdd ? .off : tieBreaker }
+  package var effectiveTieBreaker: AutoTieBreaker { isTieBreakerOdd ? .off : tieBreaker }
 
   /// True if a tie breaker is set, but the sum of the nodes' votes is odd and `wait_for_all` is
   /// off.
@@ -117,7 +117,7 @@ extension QuorumSettings {
   }
 
   /// True if each of two nodes needs the other one, because no option keeps one of them quorate.
-  public var needsTwoNode: Bool {
+  package var needsTwoNode: Bool {
     let isPair = hasNodeList && members.count == 2 && members.allSatisfy { $0.votes == 1 }
     let decidesTies = twoNode || tieBreaker != .off || device != nil
     let expectsBothVotes = expectedVotes == nil || expectedVotes == 2

@@ -18,7 +18,7 @@ extension QuorumSettings {
   }
 
   /// All reasons why corosync does not start; empty if it does.
-  public var startFaults: [StartFault] {
+  package var startFaults: [StartFault] {
     guard isVoting else { return [] }
     var faults: [StartFault] = []
     if isTieBreakerOdd && lastManStanding { faults.append(.tieBreakerWithLastManStanding) }

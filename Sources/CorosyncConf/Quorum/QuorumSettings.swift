@@ -10,34 +10,34 @@ public struct QuorumSettings: Sendable, Hashable {
   public var members: [QuorumMember]
 
   /// True if the nodes are from a nodelist; otherwise they are invented from `expected_votes`.
-  public var hasNodeList = true
+  var hasNodeList = true
 
   /// True if votequorum runs; without it every partition acts as quorate.
-  public var isVoting = true
+  package var isVoting = true
 
   /// `expected_votes`; nil if the daemon adds up the nodes' votes.
   public var expectedVotes: UInt32?
 
   /// `two_node`: one of two nodes is enough for quorum.
-  public var twoNode = false
+  package var twoNode = false
 
   /// `wait_for_all` as written; nil if it is missing, so that the value of `two_node` applies.
-  public var waitForAll: Bool?
+  package var waitForAll: Bool?
 
   /// `auto_tie_breaker` and `auto_tie_breaker_node`.
-  public var tieBreaker = AutoTieBreaker.off
+  package var tieBreaker = AutoTieBreaker.off
 
   /// `last_man_standing`: the expected votes follow the nodes that are left.
-  public var lastManStanding = false
+  package var lastManStanding = false
 
   /// `last_man_standing_window`: the time before the expected votes are lowered.
-  public var lastManStandingWindow = Milliseconds(rawValue: 10000)
+  package var lastManStandingWindow = Milliseconds(rawValue: 10000)
 
   /// `allow_downscale`: the expected votes follow nodes that shut down cleanly.
-  public var allowDownscale = false
+  package var allowDownscale = false
 
   /// `expected_votes_tracking`; `allow_downscale` turns it on too.
-  public var expectedVotesTracking = false
+  package var expectedVotesTracking = false
 
   /// The quorum device; nil if there is none.
   public var device: QuorumDeviceSettings?
@@ -142,7 +142,7 @@ extension QuorumSettings {
   }
 
   /// The ids of all nodes.
-  public var ids: Set<NodeID> { Set(members.map(\.id)) }
+  package var ids: Set<NodeID> { Set(members.map(\.id)) }
 
   /// The sum of the votes of the nodes with these ids, which wraps at 32 bits as in the daemon.
   public func votes(of ids: Set<NodeID>) -> UInt32 {

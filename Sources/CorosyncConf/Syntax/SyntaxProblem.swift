@@ -26,7 +26,7 @@ public struct SyntaxProblem: Sendable, Hashable {
     case missingClose = "Missing closing brace"
 
     /// The message that the daemon prints.
-    public var daemonMessage: String { rawValue }
+    package var daemonMessage: String { rawValue }
   }
 
   /// The kind of error.

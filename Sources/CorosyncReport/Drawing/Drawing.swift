@@ -6,33 +6,33 @@ public import CorosyncConf
 /// Text from the file is escaped, so that it can't control a terminal or end an element.
 public struct Drawing: Sendable {
   /// The name of the cluster; nil if it has none.
-  public let clusterName: String?
+  package let clusterName: String?
 
   /// The transport as written; knet if the file doesn't name one.
-  public let transport: String
+  package let transport: String
 
   /// The link mode; nil with a single link or a transport other than knet.
-  public let mode: LinkMode?
+  package let mode: LinkMode?
 
   /// The cipher in effect; `none` without encryption.
-  public let cipher: String
+  package let cipher: String
   /// The hash in effect, which authenticates the traffic; `none` without one.
   public let hash: String
 
   /// The links, by number.
-  public let links: [DrawnLink]
+  package let links: [DrawnLink]
 
   /// The nodes, in the order of the file.
-  public internal(set) var nodes: [DrawnNode]
+  package internal(set) var nodes: [DrawnNode]
 
   /// The quorum device; nil if there is none.
-  public let device: DrawnDevice?
+  package let device: DrawnDevice?
 
   /// The votes and the state of quorum; nil without a quorum provider.
-  public let quorum: DrawnQuorum?
+  package let quorum: DrawnQuorum?
 
   /// True if a running daemon reported the state of the links.
-  public let isLive: Bool
+  package let isLive: Bool
 
   /// Creates a picture, in time proportional to the nodes' addresses.
   public init(_ configuration: Configuration, state: ClusterState? = nil) {
@@ -53,14 +53,14 @@ public struct Drawing: Sendable {
   }
 
   /// The links in the order in which they take over; empty unless the mode is passive.
-  public var failoverOrder: [DrawnLink] {
+  package var failoverOrder: [DrawnLink] {
     guard mode == .passive else { return [] }
     return links.sorted { ($0.rank, $0.number) < ($1.rank, $1.number) }
   }
 }
 
 /// The link mode: `totem.link_mode`.
-public enum LinkMode: String, Sendable, Hashable, Codable {
+package enum LinkMode: String, Sendable, Hashable, Codable {
   /// One link carries the traffic, and the others are on standby.
   case passive
   /// Each packet is sent over all links.
@@ -70,9 +70,9 @@ public enum LinkMode: String, Sendable, Hashable, Codable {
 }
 
 /// A node of a picture.
-public struct DrawnNode: Sendable, Hashable {
+package struct DrawnNode: Sendable, Hashable {
   /// The presence of a node in the membership.
-  public enum Presence: String, Sendable, Hashable, Codable {
+  package enum Presence: String, Sendable, Hashable, Codable {
     /// No daemon was asked.
     case unknown
     /// The node is a member.
@@ -82,34 +82,34 @@ public struct DrawnNode: Sendable, Hashable {
   }
 
   /// The name of the node, or else its id or address.
-  public let label: String
+  package let label: String
 
   /// The id of the node; nil if the file gives it none.
-  public let id: NodeID?
+  package let id: NodeID?
   /// The node's votes.
-  public let votes: UInt32
+  package let votes: UInt32
 
   /// True if this is the node whose daemon was asked.
-  public let isLocal: Bool
+  package let isLocal: Bool
 
   /// The presence of the node in the membership.
-  public let presence: Presence
+  package let presence: Presence
 
   /// The node's places on the links, in the order of ``Drawing/links``.
-  public let stations: [Station]
+  package let stations: [Station]
 
   /// The place of a node on a link.
-  public struct Station: Sendable, Hashable {
+  package struct Station: Sendable, Hashable {
     /// The address in use, or else the written one; nil if the node is not on the link.
-    public let address: String?
+    package let address: String?
 
     /// The state of the link to the node.
-    public let state: LinkState
+    package let state: LinkState
   }
 }
 
 /// The state of a node on a link, as far as it is known.
-public enum LinkState: String, Sendable, Hashable, Codable {
+package enum LinkState: String, Sendable, Hashable, Codable {
   /// The node has no address on the link.
   case absent
   /// The link carries traffic when all links work; no daemon was asked.
@@ -129,42 +129,42 @@ public enum LinkState: String, Sendable, Hashable, Codable {
 }
 
 /// A link of a picture: one path between all nodes.
-public struct DrawnLink: Sendable, Hashable {
+package struct DrawnLink: Sendable, Hashable {
   /// The number of the link.
-  public let number: LinkNumber
+  package let number: LinkNumber
 
   /// The port of the link.
-  public let port: Int
+  package let port: Int
 
   /// The priority in effect; nil with transports other than knet.
-  public let priority: Int?
+  package let priority: Int?
 
   /// True if the link uses SCTP.
-  public let isSCTP: Bool
+  package let isSCTP: Bool
 
   /// The position in the order of failover, from 1; 1 for all links if they share the traffic.
-  public let rank: Int
+  package let rank: Int
 
   /// True if the link carries traffic when all links work.
-  public var isFirstChoice: Bool { rank == 1 }
+  package var isFirstChoice: Bool { rank == 1 }
 }
 
 /// The votes and the state of quorum that a picture shows.
-public struct DrawnQuorum: Sendable, Hashable {
+package struct DrawnQuorum: Sendable, Hashable {
   /// The number of votes when all nodes and the device work.
-  public let expected: UInt32
+  package let expected: UInt32
 
   /// The number of votes that are needed.
-  public let needed: UInt32
+  package let needed: UInt32
 
   /// The number of votes that are present; nil if no daemon was asked.
-  public let present: UInt32?
+  package let present: UInt32?
 
   /// True if the cluster has quorum; nil if no daemon was asked.
-  public let isQuorate: Bool?
+  package let isQuorate: Bool?
 
   /// True if corosync starts with these settings of quorum, and always true if a daemon was asked.
-  public let isStartable: Bool
+  package let isStartable: Bool
 
   /// Nil if votequorum is not in use.
   init?(_ settings: QuorumSettings, _ state: ClusterState?) {
@@ -187,21 +187,21 @@ public struct DrawnQuorum: Sendable, Hashable {
 }
 
 /// The quorum device of a picture, which casts votes from outside of the cluster.
-public struct DrawnDevice: Sendable, Hashable {
+package struct DrawnDevice: Sendable, Hashable {
   /// The model of the device, in practice `net`.
-  public let model: String
+  package let model: String
 
   /// The host of corosync-qnetd; nil if the file names none.
-  public let host: String?
+  package let host: String?
   /// The TCP port of corosync-qnetd, 5403 by default; nil with a model other than `net`.
-  public let port: String?
+  package let port: String?
 
   /// The algorithm of the device, such as `ffsplit`; nil with a model other than `net`.
-  public let algorithm: String?
+  package let algorithm: String?
 
   /// The votes as written, or else as the daemon computes them; nil if the daemon refuses to
   /// compute them.
-  public let votes: UInt32?
+  package let votes: UInt32?
 
   /// True if the device votes for the node whose daemon was asked; nil if that is unknown.
   package let isVoting: Bool?

@@ -22,7 +22,7 @@ public struct FileReport: Sendable {
 
   /// The facts about the cluster that are compared between files; nil if the file was not read, or
   /// is not a configuration yet.
-  public let traits: ClusterTraits?
+  package let traits: ClusterTraits?
 
   /// A hash of the file's content, which is the same for equal files.
   let content: UInt64
@@ -73,7 +73,7 @@ public struct FileReport: Sendable {
   }
 
   /// Creates the report about a file that could not be read.
-  public init(file: String, failure: String) {
+  package init(file: String, failure: String) {
     self.file = file
     identity = file
     self.failure = failure
@@ -114,11 +114,11 @@ public struct FileReport: Sendable {
   }
 
   /// This report without its findings.
-  public var withoutFindings: FileReport { first(0) }
+  var withoutFindings: FileReport { first(0) }
 }
 
 /// Finds conflicts between files; only the names, addresses and ports in the reports are compared.
-public struct CrossFileCheck: Sendable {
+package struct CrossFileCheck: Sendable {
   /// The highest number of other files that are kept in memory for notes.
   private static let cacheLimit = 64
 
@@ -129,13 +129,13 @@ public struct CrossFileCheck: Sendable {
   private let findings: [CrossFileFinding]
 
   /// The indices of the reports whose files have to be read again, in order; may be empty.
-  public var candidates: [Int] {
+  package var candidates: [Int] {
     Set(findings.flatMap { [reportIndices[$0.file], reportIndices[$0.otherFile]] }).sorted()
   }
 
   /// Compares the files of the reports; of several files with the same content, only the first
   /// counts.
-  public init(_ reports: [FileReport]) {
+  package init(_ reports: [FileReport]) {
     let configurations = reports.indices.filter { reports[$0].traits != nil }
     reportIndices = configurations.uniqued { reports[$0].content }
     findings = CrossFileRules.check(reportIndices.compactMap { reports[$0].traits })
@@ -147,7 +147,7 @@ public struct CrossFileCheck: Sendable {
   ///   - reports: The reports that were compared.
   ///   - source: Reads a report's file again; returns nil if that is impossible.
   ///   - linter: Returns the linter with which a file was linted.
-  public func complete(
+  package func complete(
     _ reports: inout [FileReport], source: @escaping (Int) -> LintSource?, linter: (Int) -> Linter
   ) {
     // Many findings refer to the same few files.

@@ -299,27 +299,27 @@ public struct LintOptions: Sendable {
 }
 
 /// The ids of everything that linting can find.
-public enum LintRules {
+package enum LintRules {
   /// The name of findings about a suppression that suppresses nothing.
-  public static let unusedSuppression: RuleID = "unused-suppression"
+  package static let unusedSuppression: RuleID = "unused-suppression"
 
   /// All names: those of the rules for one file, between files and for changes, and of linting itself.
-  public static let ids: [RuleID] =
+  package static let ids: [RuleID] =
     RuleSet.standard.ids + CrossFileRules.ids + LintHazardDescription.all.map(\.id)
     + [OldReleaseFileCheck.id, LintRequirement.id, unusedSuppression]
 
   /// Returns true if a finding can have this name.
-  public static func isKnown(_ id: RuleID) -> Bool { known.contains(id) }
+  package static func isKnown(_ id: RuleID) -> Bool { known.contains(id) }
 
   /// Returns the names that a misspelt name was probably meant to be, the best one first; may be
   /// empty.
-  public static func nearest(to name: String) -> [String] {
+  package static func nearest(to name: String) -> [String] {
     Catalogue.nearest(to: name, in: ids.lazy.map(\.rawValue))
   }
 
   /// Returns the stage at which the problem that a rule finds first appears; nil for findings
   /// between files and for those of linting itself.
-  public static func stage(of id: RuleID) -> RuleStage? { stages[id] }
+  package static func stage(of id: RuleID) -> RuleStage? { stages[id] }
 
   private static let known = Set(ids)
 

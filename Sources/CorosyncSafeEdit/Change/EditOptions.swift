@@ -52,7 +52,7 @@ public struct EditOptions: Sendable {
 
   /// The reader of the files and names that the daemon reads with its configuration; nil to check
   /// none of them.
-  public var host: HostReader?
+  package var host: HostReader?
 
   /// The ssh settings for the other nodes; nil to change only this node's file, or on Proxmox VE
   /// only the shared one.
@@ -72,7 +72,7 @@ public struct EditOptions: Sendable {
   public var unifiesFiles = false
 
   /// The rules for hazards, which check the effect on a running cluster.
-  public var hazardRules: HazardRuleSet = .standard
+  package var hazardRules: HazardRuleSet = .standard
 
   /// The setup of the editor's ``LocalNode``.
   ///

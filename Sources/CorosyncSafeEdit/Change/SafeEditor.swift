@@ -60,7 +60,7 @@ extension SafeEditor {
   ///     gets a higher one.
   /// - Returns: The change with all objections to it.
   /// - Throws: ``SafeEditError`` if the new content can't be made.
-  public func prepare(
+  package func prepare(
     _ request: EditRequest, above usedVersion: UInt64 = 0
   ) throws(SafeEditError) -> PreparedEdit {
     try ChangePreparation(context: context).prepare(request, above: usedVersion)
@@ -126,7 +126,7 @@ extension SafeEditor {
 
   /// Returns the number of steps that the file contains; nil if it has none of the series'
   /// contents.
-  public func position(in series: ChangeSeries) throws(SafeEditError) -> Int? {
+  package func position(in series: ChangeSeries) throws(SafeEditError) -> Int? {
     try context.seriesRecords.position(in: series)
   }
 
@@ -147,7 +147,7 @@ extension SafeEditor {
   ///
   /// The error is ``SafeEditError/unfinishedSeries(_:_:)``, ``SafeEditError/seriesBusy(_:)`` or
   /// ``SafeEditError/seriesElsewhere(_:node:)``.
-  public func refuseDuringSeries() throws(SafeEditError) {
+  package func refuseDuringSeries() throws(SafeEditError) {
     try context.seriesRecords.refuseDuringSeries()
   }
 
@@ -214,7 +214,7 @@ extension SafeEditor {
   ///
   /// If a shared file was replaced in the last seconds, waits up to five seconds for the nodes to
   /// load it. Throws ``SafeEditError/store(_:)`` or ``SafeEditError/cluster(_:)``.
-  public func runningProof() throws(SafeEditError) -> RunningProof? {
+  package func runningProof() throws(SafeEditError) -> RunningProof? {
     try context.clusterComparison.compare()
   }
 
@@ -222,7 +222,7 @@ extension SafeEditor {
   ///
   /// - Returns: The problems, one clause each, and the nodes that could not be asked. Both are
   ///   empty if there are no copies or if ``EditOptions/reach`` is nil.
-  public func copyFaults(
+  func copyFaults(
     in proof: RunningProof
   ) -> (messages: [String], missing: [UnreachableNode]) {
     context.clusterComparison.copyFaults(in: proof)
@@ -234,7 +234,7 @@ extension SafeEditor {
   /// - Returns: The states, and the nodes that can't be reached; both are empty if there are no
   ///   other members or if ``EditOptions/reach`` is nil.
   /// - Throws: ``SafeEditError`` if this node's file or daemon can't be read.
-  public func otherNodes(
+  func otherNodes(
     seesCluster: Bool = true
   ) throws(SafeEditError) -> (nodes: [OtherNode], missing: [UnreachableNode]) {
     try context.members.states(seesCluster: seesCluster)
@@ -249,7 +249,7 @@ extension SafeEditor {
   /// - Returns: The bytes of the file, and those of the key file; `key` is nil if `withKey` is
   ///   false or if the node is this one.
   /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` if the files can't be read.
-  public func files(
+  package func files(
     of name: String, by reach: NodeReach, withKey: Bool = false
   ) throws(SafeEditError) -> (configuration: [UInt8], key: [UInt8]?) {
     try context.members.files(of: name, by: reach, withKey: withKey)
@@ -264,7 +264,7 @@ extension SafeEditor {
   /// - Returns: The bytes of the file; nil on machines without Proxmox VE.
   /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` if the file can't be read, and other cases
   ///   if this node's file or daemon can't.
-  public func nodeCopy(
+  package func nodeCopy(
     of name: String, by reach: NodeReach
   ) throws(SafeEditError) -> [UInt8]? {
     try context.copies().copy(of: name, by: reach)
@@ -276,7 +276,7 @@ extension SafeEditor {
   /// - Returns: The nodes that could not be asked.
   /// - Throws: ``SafeEditError/nodeRefused(_:reason:)`` for the first node with a different key
   ///   file, and other cases if the local file or the daemon can't be read.
-  public func requireSameKeys(by reach: NodeReach) throws(SafeEditError) -> [UnreachableNode] {
+  package func requireSameKeys(by reach: NodeReach) throws(SafeEditError) -> [UnreachableNode] {
     try context.keyFiles.requireSameKeys(by: reach)
   }
 }

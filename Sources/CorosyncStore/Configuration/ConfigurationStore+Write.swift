@@ -91,7 +91,7 @@ extension ConfigurationStore {
   ///   - allowingHardLinks: True to continue if the file has other hard links.
   /// - Returns: The entry at stage ``Stage/staged``.
   /// - Throws: The errors of ``write(_:over:as:under:allowingHardLinks:keepingBackup:)``.
-  public func stage(
+  package func stage(
     _ bytes: [UInt8], wayBack: [UInt8], over snapshot: Snapshot, as change: Change, id: EntryID,
     under lock: WriteLock, allowingHardLinks: Bool = false
   ) throws(StoreError) -> HeldEntry {

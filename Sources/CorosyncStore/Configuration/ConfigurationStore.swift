@@ -18,17 +18,17 @@ public struct ConfigurationStore: Sendable {
   /// The reason why the file must not be changed; nil if it can be.
   ///
   /// This is ``StoreError/nodeCopy(_:of:)`` or ``StoreError/pveClusterStopped(_:)``.
-  public private(set) var objection: StoreError?
+  package private(set) var objection: StoreError?
 
   /// The path of the shared file on Proxmox VE, if this store changes a node's local copy of it.
   ///
   /// The daemon reads that copy at its next start. Nil for other files.
-  public private(set) var sharedFile: FilePath?
+  package private(set) var sharedFile: FilePath?
 
   /// Called if waiting for a lock takes more than a second.
   ///
   /// The argument is the holder of the lock, or nil if the holder is unknown.
-  public var whenLocked: @Sendable (ProcessFacts?) -> Void = { _ in }
+  package var whenLocked: @Sendable (ProcessFacts?) -> Void = { _ in }
 
   /// The clock of the store, which the code that uses the store should use too.
   package let clock: any StoreClock
@@ -126,7 +126,7 @@ public struct ConfigurationStore: Sendable {
   }
 
   /// This node's copy of a shared file, as its daemon reads it; nil if there is none.
-  public func nodeCopy() throws(StoreError) -> [UInt8]? {
+  package func nodeCopy() throws(StoreError) -> [UInt8]? {
     guard let path = backend.pmxcfs?.nodeCopy else { return nil }
     return try content(of: path)
   }
@@ -173,7 +173,7 @@ public struct ConfigurationStore: Sendable {
   /// The stage of the entry does not show the content: a program may have died after it replaced
   /// the file and before it recorded that. The entry can be about a different file than the one of
   /// this store.
-  public func liveContent(
+  package func liveContent(
     of entry: JournalEntry
   ) throws(StoreError) -> (content: RecordedContent?, file: Snapshot) {
     let file = try ConfigurationFile(path: entry.file, fileSystem: fileSystem, clock: clock)
@@ -192,7 +192,7 @@ public struct ConfigurationStore: Sendable {
   /// - Returns: The files that were removed.
   /// - Throws: ``StoreError/call(_:)``, or ``StoreError/lockReleased``.
   @discardableResult
-  public func removeLeftovers(
+  package func removeLeftovers(
     of entry: HeldEntry, under lock: WriteLock
   ) throws(StoreError) -> [FilePath] {
     guard lock.isHeld else { throw .lockReleased }

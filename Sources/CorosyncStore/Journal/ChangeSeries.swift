@@ -7,10 +7,10 @@ public import SystemPackage
 /// that.
 public struct ChangeSeries: Hashable, Sendable {
   /// The version of the text format that this code reads and writes.
-  public static let formatVersion = 2
+  static let formatVersion = 2
 
   /// The maximum number of changes in a series.
-  public static let limit = 64
+  package static let limit = 64
 
   /// The planned changes of a series.
   public struct Plan: Hashable, Sendable {
@@ -39,7 +39,7 @@ public struct ChangeSeries: Hashable, Sendable {
     package var logins: [String: String] = [:]
 
     /// Creates a plan; traps if the numbers of titles and contents do not match.
-    public init(
+    package init(
       purpose: String, titles: [String], contents: [[UInt8]], user: UInt32, login: String? = nil
     ) {
       precondition(contents.count == titles.count + 1, "a content before and after each change")

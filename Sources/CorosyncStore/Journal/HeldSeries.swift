@@ -4,9 +4,9 @@ import Synchronization
 ///
 /// Other programs can see that the series is held until ``release()`` is called, the last reference
 /// to the series is gone, or the process ends, even by a crash.
-public final class HeldSeries: Sendable {
+package final class HeldSeries: Sendable {
   /// The series as it was last recorded.
-  public let series: ChangeSeries
+  package let series: ChangeSeries
 
   private let hold: Mutex<OpenFile?>
   private let fileSystem: any FileSystem
@@ -21,7 +21,7 @@ public final class HeldSeries: Sendable {
   deinit { release() }
 
   /// Lets other programs take over the series; does nothing if this was done before.
-  public func release() {
+  package func release() {
     guard let hold = hold.withLock({ $0.take() }) else { return }
     fileSystem.close(hold)
   }

@@ -23,7 +23,7 @@ extension Journal {
   ///   - lock: The write lock, which protects the numbers of records.
   /// - Returns: The series, held by this program.
   /// - Throws: ``StoreError/call(_:)``, with nothing recorded, or ``StoreError/lockReleased``.
-  public func begin(
+  package func begin(
     _ plan: ChangeSeries.Plan, of file: FilePath, under lock: WriteLock
   ) throws(StoreError) -> HeldSeries {
     guard lock.isHeld else { throw .lockReleased }
@@ -63,12 +63,12 @@ extension Journal {
   }
 
   /// The unfinished series of a file, oldest first, without damaged ones.
-  public func openSeries(of file: FilePath) throws(StoreError) -> [ChangeSeries] {
+  package func openSeries(of file: FilePath) throws(StoreError) -> [ChangeSeries] {
     try readSeries().open.filter { $0.file == file }
   }
 
   /// The series that can't be read, for all configuration files.
-  public func damagedSeries() throws(StoreError) -> [DamagedEntry] {
+  package func damagedSeries() throws(StoreError) -> [DamagedEntry] {
     try readSeries().damaged
   }
 
@@ -78,7 +78,7 @@ extension Journal {
   /// the remaining steps is lost. The damaged record is kept.
   ///
   /// - Returns: The path where it is kept; nil if a running process is working on it.
-  public func setAside(
+  package func setAside(
     _ series: DamagedEntry, under lock: WriteLock
   ) throws(StoreError) -> FilePath? {
     guard lock.isHeld else { throw .lockReleased }
@@ -104,7 +104,7 @@ extension Journal {
   }
 
   /// Takes over a series; returns nil if a running process is working on it, or has ended it.
-  public func hold(_ series: ChangeSeries) throws(StoreError) -> HeldSeries? {
+  package func hold(_ series: ChangeSeries) throws(StoreError) -> HeldSeries? {
     let folder = seriesFolder
     do {
       let hold = try folder.hold(series.id, waiting: .zero)
@@ -117,7 +117,7 @@ extension Journal {
   }
 
   /// True if a running process, including this one, is working on the series.
-  public func isHeldByLivingProcess(_ series: ChangeSeries) throws(StoreError) -> Bool {
+  package func isHeldByLivingProcess(_ series: ChangeSeries) throws(StoreError) -> Bool {
     let folder = seriesFolder
     do {
       return try !folder.waitUntilReleased(series.id, within: .zero)
@@ -128,7 +128,7 @@ extension Journal {
   }
 
   /// Removes the record of a series that has ended or will not be continued.
-  public func end(_ held: HeldSeries, under lock: WriteLock) throws(StoreError) {
+  package func end(_ held: HeldSeries, under lock: WriteLock) throws(StoreError) {
     guard lock.isHeld else { throw .lockReleased }
     let folder = seriesFolder
     try calling(folder.remove(held.series.id))

@@ -5,10 +5,10 @@ public import SystemPackage
 /// Each change has its own directory with the files `entry`, `old.conf` and `new.conf`.
 public struct Journal: Sendable {
   /// The state directory that contains the journal.
-  public let directory: StateDirectory
+  package let directory: StateDirectory
 
   /// The program that uses the journal.
-  public let process: ProcessFacts
+  package let process: ProcessFacts
 
   /// The file system in which all nodes see series of changes; nil if they are in the state directory.
   let pmxcfs: Pmxcfs?
@@ -157,7 +157,7 @@ extension Journal {
   /// - Returns: The entry at stage ``Stage/prepared``, or at ``Stage/staged`` if `wayBack` is
   ///   given.
   /// - Throws: ``StoreError/call(_:)``, with nothing recorded, or ``StoreError/lockReleased``.
-  public func begin(
+  package func begin(
     _ change: Change, of file: FilePath, from old: [UInt8], to new: [UInt8],
     wayBack: [UInt8]? = nil, as id: EntryID? = nil, under lock: WriteLock
   ) throws(StoreError) -> HeldEntry {
@@ -183,7 +183,7 @@ extension Journal {
   ///
   /// Either a running process is working on them, or a program has died and left them for
   /// ``removePartialEntries(under:)``.
-  public func hasPartialEntries() throws(StoreError) -> Bool {
+  package func hasPartialEntries() throws(StoreError) -> Bool {
     try !folder.ids().partial.isEmpty
   }
 
@@ -193,7 +193,7 @@ extension Journal {
   /// unfinished ones too.
   ///
   /// - Returns: The ids of these entries, in no order.
-  public func removePartialEntries(under lock: WriteLock) throws(StoreError) -> [EntryID] {
+  package func removePartialEntries(under lock: WriteLock) throws(StoreError) -> [EntryID] {
     guard lock.isHeld else { throw .lockReleased }
     return folder.removePartial(try folder.ids().partial)
   }
@@ -202,7 +202,7 @@ extension Journal {
   ///
   /// - Returns: The entries that were removed, newest first.
   @discardableResult
-  public func prune(keeping count: Int, under lock: WriteLock) throws(StoreError) -> [EntryID] {
+  package func prune(keeping count: Int, under lock: WriteLock) throws(StoreError) -> [EntryID] {
     guard lock.isHeld else { throw .lockReleased }
     var removed: [EntryID] = []
     for entry in try list().entries.dropFirst(max(0, count)) where !entry.isOpen {
@@ -285,7 +285,7 @@ extension Journal {
   /// - Returns: The entry as that program left it; nil if the program is still working on the
   ///   entry.
   /// - Throws: ``StoreError/entryDamaged(_:_:)``, or ``StoreError/call(_:)``.
-  public func hold(
+  package func hold(
     _ id: EntryID, waiting limit: Duration = .zero
   ) throws(StoreError) -> HeldEntry? {
     guard let hold = try folder.hold(id, waiting: limit) else { return nil }
@@ -298,12 +298,12 @@ extension Journal {
   }
 
   /// True if a running process, including this one, is working on the entry.
-  public func isHeldByLivingProcess(_ id: EntryID) throws(StoreError) -> Bool {
+  package func isHeldByLivingProcess(_ id: EntryID) throws(StoreError) -> Bool {
     try !waitUntilReleased(id, within: .zero)
   }
 
   /// Waits until no running process is working on the entry; returns false if the time is up.
-  public func waitUntilReleased(_ id: EntryID, within limit: Duration) throws(StoreError) -> Bool {
+  package func waitUntilReleased(_ id: EntryID, within limit: Duration) throws(StoreError) -> Bool {
     try folder.waitUntilReleased(id, within: limit)
   }
 }

@@ -3,7 +3,7 @@ public import SystemPackage
 /// One change of a configuration file, as the journal records it.
 public struct JournalEntry: Hashable, Sendable {
   /// The version of the text format that this code reads and writes.
-  public static let formatVersion = 1
+  static let formatVersion = 1
 
   /// The name of the entry, which includes the time at which it was made.
   public var id: EntryID
@@ -21,7 +21,7 @@ public struct JournalEntry: Hashable, Sendable {
   public var process: ProcessFacts
 
   /// The name of the temporary file beside the live one.
-  public var temporaryName: FilePath.Component
+  package var temporaryName: FilePath.Component
 
   /// The reason for the stage, for users.
   public var note: String?

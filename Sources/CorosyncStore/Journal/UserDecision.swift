@@ -16,7 +16,7 @@ public enum UserDecision: Codable, Hashable, Sendable {
 
 extension Journal {
   /// Writes a decision beside an entry that another program holds; it replaces an earlier decision.
-  public func leave(_ word: UserDecision, for id: EntryID) throws(StoreError) {
+  package func leave(_ word: UserDecision, for id: EntryID) throws(StoreError) {
     let text =
       switch word {
       case .confirmed: "confirmed"
@@ -32,7 +32,7 @@ extension Journal {
   }
 
   /// The last decision about an entry; nil if there is none.
-  public func decision(for id: EntryID) -> UserDecision? {
+  package func decision(for id: EntryID) -> UserDecision? {
     let path = path(of: id).appending(JournalEntryFileNames.decision)
     guard let bytes = try? fileSystem.content(of: path, limit: 100) else { return nil }
     let text = String(decoding: bytes.dropLast(), as: UTF8.self)
@@ -46,7 +46,7 @@ extension Journal {
   }
 
   /// Removes the decision about an entry, after it was carried out.
-  public func forgetDecision(for id: EntryID) {
+  package func forgetDecision(for id: EntryID) {
     try? fileSystem.removeFile(path(of: id).appending(JournalEntryFileNames.decision))
   }
 }

@@ -2,18 +2,18 @@
 ///
 /// Proxmox VE lets no further node join if some links have a section and others have none. Source:
 /// PVE::Corosync `verify_conf`.
-public struct KeepInterfaces: EditOperation {
+package struct KeepInterfaces: EditOperation {
   private let hadSectionsForAllOrNone: Bool
 
   /// Creates the repair for a change of `old`.
   ///
   /// - Parameter old: The file before the change. If some of its links already had no section, the
   ///   repair does nothing.
-  public init(asIn old: Configuration) {
+  package init(asIn old: Configuration) {
     hadSectionsForAllOrNone = InterfaceSectionIndex(old).linksWithoutSection.isEmpty
   }
 
-  public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
+  package func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     guard hadSectionsForAllOrNone, index.document.isWellFormed else { return [] }
     let links = InterfaceSectionIndex(Configuration(index.document))
     var edits: [SourceEdit] = []

@@ -41,7 +41,7 @@ public struct AddNode: EditOperation {
   }
 
   /// Returns true if the change also enables `two_node`.
-  public func switchesTwoNodeOn(in configuration: Configuration) -> Bool {
+  package func switchesTwoNodeOn(in configuration: Configuration) -> Bool {
     QuorumSectionUpdater(configuration).needsTwoNode(secondNodeVotes: votes ?? 1)
   }
 

@@ -2,7 +2,7 @@
 /// copies.
 ///
 /// A small object, so that thousands of files can be compared.
-public final class ClusterTraits: Sendable {
+package final class ClusterTraits: Sendable {
   /// The cluster's name; empty if the file has none.
   let name: String
 
@@ -36,7 +36,7 @@ public final class ClusterTraits: Sendable {
   let contents: UInt64
 
   /// Creates the traits of a configuration.
-  public init(_ configuration: Configuration) {
+  package init(_ configuration: Configuration) {
     let name = configuration.totem.clusterName
     self.name = name?.value ?? ""
     nameRange = name?.range ?? configuration.place(ofSection: "totem")

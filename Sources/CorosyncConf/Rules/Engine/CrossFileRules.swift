@@ -1,5 +1,5 @@
 /// Checks that compare files with each other, each of which may be valid by itself.
-public enum CrossFileRules {
+package enum CrossFileRules {
   private static let explanations: KeyValuePairs<RuleID, String> = [
     "cluster-name-shared": "Two clusters have the same name. With the udp transport they get the "
       + "same multicast address. corosync-qnetd treats them as one cluster, and administrators "
@@ -15,10 +15,10 @@ public enum CrossFileRules {
   ]
 
   /// The names of the findings.
-  public static let ids = explanations.map(\.key)
+  package static let ids = explanations.map(\.key)
 
   /// Returns the explanation of a finding's name; nil for a name that is not in ``ids``.
-  public static func explanation(of id: RuleID) -> String? {
+  package static func explanation(of id: RuleID) -> String? {
     explanations.first { $0.key == id }?.value
   }
 
@@ -26,7 +26,7 @@ public enum CrossFileRules {
   ///
   /// Files with the same cluster name and a common address count as copies of one cluster's file.
   /// Takes time linear in all files, except for sorting.
-  public static func check(_ clusters: [ClusterTraits]) -> [CrossFileFinding] {
+  package static func check(_ clusters: [ClusterTraits]) -> [CrossFileFinding] {
     guard clusters.count > 1 else { return [] }
     let files = clusters.indices.map { FileWithTraits(file: $0, traits: clusters[$0]) }
     let findings = nameFindings(files) + addressFindings(files) + multicastFindings(files)
@@ -201,18 +201,18 @@ public enum CrossFileRules {
 }
 
 /// A finding about two files: of different clusters that share something, or copies that differ.
-public struct CrossFileFinding: Sendable, Hashable {
+package struct CrossFileFinding: Sendable, Hashable {
   /// The index of the file that ``diagnostic`` is about.
-  public let file: Int
+  package let file: Int
 
   /// The finding, with a position in that file.
-  public let diagnostic: Diagnostic
+  package let diagnostic: Diagnostic
 
   /// The index of the other file.
-  public let otherFile: Int
+  package let otherFile: Int
 
   /// The place in the other file.
-  public let otherPlace: Diagnostic.Note
+  package let otherPlace: Diagnostic.Note
 }
 
 extension NodeAddress {

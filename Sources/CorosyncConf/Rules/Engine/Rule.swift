@@ -84,7 +84,7 @@ public enum RuleStage: String, Sendable, Hashable, CaseIterable {
 
   /// The name of the stage for other programs: `parse`, `test`, `start` or `reload`; nil if the
   /// daemon accepts the file.
-  public var daemonField: String? { isDaemonRefusal ? rawValue : nil }
+  package var daemonField: String? { isDaemonRefusal ? rawValue : nil }
 }
 
 /// The effect of a rule's repairs on what the daemon loads.

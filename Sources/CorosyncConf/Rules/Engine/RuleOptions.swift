@@ -18,7 +18,7 @@ public struct RuleOptions: Sendable {
   /// The machine whose daemon will start with the file; nil if there is none.
   ///
   /// Unlike ``localNode`` it does not change how the nodes of the list are checked.
-  public var machine: Machine?
+  package var machine: Machine?
 
   /// Creates options; a check is skipped if it needs an option that is not given.
   public init(
@@ -35,20 +35,20 @@ public struct RuleOptions: Sendable {
   /// A machine as its daemon sees it at a start.
   public struct Machine: Sendable {
     /// The host name, as `uname -n` prints it.
-    public let hostName: String
+    package let hostName: String
 
     /// The addresses of the machine's network interfaces.
-    public let addresses: [IPAddress]
+    package let addresses: [IPAddress]
 
     /// The resolver for host names on the machine; nil if they are not looked up.
-    public let resolver: Resolver?
+    package let resolver: Resolver?
 
     /// Reads the key file at a path; returns nil if that is not possible.
-    public let keyFile: @Sendable (_ path: String) -> HostFacts.KeyFile?
+    package let keyFile: @Sendable (_ path: String) -> HostFacts.KeyFile?
 
     /// Creates a machine; `keyFile` reads the key file at a path, or returns nil if that is not
     /// possible.
-    public init(
+    package init(
       hostName: String, addresses: [IPAddress], resolver: Resolver? = nil,
       keyFile: @escaping @Sendable (_ path: String) -> HostFacts.KeyFile?
     ) {
@@ -60,7 +60,7 @@ public struct RuleOptions: Sendable {
 
     /// Returns the node that the machine's daemon recognises as itself; nil if it finds none and so
     /// does not start.
-    public func node(in configuration: Configuration) -> Node? {
+    package func node(in configuration: Configuration) -> Node? {
       LocalNodeFinder.find(
         in: configuration.nodes.inMapOrder,
         RuleOptions(resolver: resolver, localNode: hostName, localAddresses: addresses))
@@ -92,25 +92,25 @@ public enum Profile: String, Sendable, Hashable, CaseIterable {
 ///
 /// The guides also ask for a `consensus` of 1.2 times the token. That is the default, which grows
 /// with the number of nodes, while a written value does not.
-public struct PlatformGuide: Sendable {
+package struct PlatformGuide: Sendable {
   /// The name of the guide.
-  public let name: String
+  package let name: String
 
   /// The web address of the guide, without its scheme.
-  public let source: String
+  package let source: String
 
   /// The accepted values of `token`, in milliseconds.
   ///
   /// For AWS they are 29000 on RHEL and 30000 on SLES.
-  public let token: ClosedRange<UInt32>
+  package let token: ClosedRange<UInt32>
 
   /// Other keys and values that the guides for SLES recommend; those for RHEL leave them out.
-  public let others: KeyValuePairs<String, UInt32>
+  package let others: KeyValuePairs<String, UInt32>
 }
 
 extension Profile {
   /// The guide for the platform; nil for tools, which leave the values to their users.
-  public var guide: PlatformGuide? {
+  package var guide: PlatformGuide? {
     switch self {
     case .proxmox, .pcs, .crmsh: nil
     case .azure:

@@ -2,17 +2,17 @@
 ///
 /// Proxmox VE takes the first text of the form `config_version: DIGITS` anywhere in the file, even
 /// in a comment. Any white space, or none, may be around the colon.
-public struct ProxmoxVersion: Sendable, Hashable {
+package struct ProxmoxVersion: Sendable, Hashable {
   /// The number; the highest possible one if there are too many digits.
-  public let value: UInt64
+  package let value: UInt64
 
   /// The range of the digits.
-  public let range: Range<Int>
+  package let range: Range<Int>
 
   private static let name = Array("config_version".utf8)
 
   /// Finds the number in one pass over the bytes; nil if there is none.
-  public init?(firstIn bytes: [UInt8]) {
+  package init?(firstIn bytes: [UInt8]) {
     var start = 0
     while let found = bytes.firstIndex(of: Self.name[0], in: start..<bytes.count) {
       start = found + 1

@@ -4,13 +4,13 @@ import CorosyncConf
 ///
 /// Members without a value are null. Lines and columns count from 1, columns in bytes, and the end
 /// is the position after the last byte.
-public struct LintFindingJSON: Encodable, Sendable {
+package struct LintFindingJSON: Encodable, Sendable {
   private let finding: LintFinding
 
   /// Creates the JSON form of a finding.
-  public init(_ finding: LintFinding) { self.finding = finding }
+  package init(_ finding: LintFinding) { self.finding = finding }
 
-  public func encode(to encoder: any Encoder) throws {
+  package func encode(to encoder: any Encoder) throws {
     let notes = finding.notes.map {
       place($0.span).adding(["file": $0.file, "message": $0.message])
     }

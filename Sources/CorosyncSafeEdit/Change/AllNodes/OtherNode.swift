@@ -2,21 +2,21 @@ public import CorosyncConf
 import CorosyncStore
 
 /// The file, addresses and cluster state of another member, as it reports it.
-public struct OtherNode: Sendable {
+package struct OtherNode: Sendable {
   /// The nodeid.
-  public let id: NodeID
+  package let id: NodeID
 
   /// The name of the node for messages.
-  public let label: String
+  package let label: String
 
   /// The content of its file.
-  public let file: [UInt8]
+  package let file: [UInt8]
 
   /// The addresses of the machine's network interfaces.
-  public let addresses: [IPAddress]
+  package let addresses: [IPAddress]
 
   /// The state of the cluster as the node sees it; nil if it was not asked or did not answer.
-  public let sight: NodeSight?
+  package let sight: NodeSight?
 
   /// The node's unfinished series of changes; nil if it has none.
   let series: ReportedOpenSeries?

@@ -1,19 +1,19 @@
 public import CorosyncConf
 
 /// A comparison of the running cluster with the file.
-public struct RunningProof: Sendable {
+package struct RunningProof: Sendable {
   /// The configuration in the file.
-  public let configuration: Configuration
+  package let configuration: Configuration
   /// The state of the cluster as this node's daemon reports it.
-  public let state: ClusterState
+  package let state: ClusterState
   /// The differences between the cluster and the file.
-  public let verification: Verification
+  package let verification: Verification
 
   /// The nodes of the file that are not members.
-  public let away: [NodeID]
+  package let away: [NodeID]
 
   /// The problem of this node's copy of a shared file, as one clause; nil if there is none.
-  public let copyFault: String?
+  package let copyFault: String?
 
   /// The content of this copy if it differs from the file; nil otherwise.
   let copy: [UInt8]?
@@ -25,7 +25,7 @@ public struct RunningProof: Sendable {
   ///
   /// Empty if the cluster runs the configuration in the file and, on Proxmox VE, its tools can read
   /// the file.
-  public var messages: [String] { differences + unreadableLines }
+  package var messages: [String] { differences + unreadableLines }
 
   /// The differences between the cluster and the file, one clause each.
   var differences: [String] {

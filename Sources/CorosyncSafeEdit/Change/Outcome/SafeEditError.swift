@@ -117,7 +117,7 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
   }
 
   /// The place where a series of changes stopped, as one clause; empty for other errors.
-  public var seriesProgress: String {
+  var seriesProgress: String {
     if case .seriesElsewhere(let series, let node) = self {
       return "\"\(series.plan.purpose)\" was started on \(escaped(node)) and is not finished"
     }

@@ -1,25 +1,25 @@
 public import CorosyncConf
 
 /// The objections to a change: errors in the file, hazards, and failed checks of the cluster.
-public struct Objections: Sendable, Hashable {
+package struct Objections: Sendable, Hashable {
   /// The errors that the rules find in the new file.
-  public internal(set) var findings: [Diagnostic]
+  package internal(set) var findings: [Diagnostic]
   /// The hazards of a reload for the cluster.
-  public internal(set) var hazards: [Hazard]
+  package internal(set) var hazards: [Hazard]
   /// The failed checks of the running cluster.
-  public let preflight: [Preflight.Finding]
+  package let preflight: [Preflight.Finding]
 
   static let none = Objections(findings: [], hazards: [], preflight: [])
 
   /// True if there are no objections.
-  public var isEmpty: Bool { findings.isEmpty && hazards.isEmpty && preflight.isEmpty }
+  package var isEmpty: Bool { findings.isEmpty && hazards.isEmpty && preflight.isEmpty }
 
   /// True if there are objections that depend on the cluster.
   var concernCluster: Bool { !hazards.isEmpty || !preflight.isEmpty }
 
   /// The names with which `--force` overrides these objections, sorted, without those that can't be
   /// overridden.
-  public var forcible: [String] {
+  package var forcible: [String] {
     let names =
       findings.filter { !Objections.isNeverForced($0) }.map(\.rule.rawValue)
       + hazards.filter { $0.kind == .accepted }.map(\.id.rawValue)

@@ -8,7 +8,7 @@ public struct PreparedEdit: Sendable {
 
   /// The file before the change; if it has an edit that the cluster has not loaded, the file that
   /// the cluster runs.
-  public let snapshot: Snapshot
+  package let snapshot: Snapshot
 
   /// The configuration in ``snapshot``.
   public let live: Configuration
@@ -18,26 +18,26 @@ public struct PreparedEdit: Sendable {
 
   /// The number, from 1, of the `config_version` line that was added to the user's text; nil if no
   /// line was added.
-  public let addedLine: Int?
+  package let addedLine: Int?
 
   /// The findings of the rules in the candidate that the current file does not have.
   public internal(set) var newFindings: [Diagnostic]
 
   /// The findings of the rules that both files have.
-  public let oldFindings: [Diagnostic]
+  package let oldFindings: [Diagnostic]
 
   /// The effect of the change on the running cluster.
   public let plan: Plan
 
   /// The failed checks of the running cluster, including overridden ones; empty if no daemon uses
   /// the file.
-  public internal(set) var preflight: [Preflight.Finding]
+  package internal(set) var preflight: [Preflight.Finding]
 
   /// The state of the running cluster; nil if no daemon uses the file.
-  public let state: ClusterState?
+  package let state: ClusterState?
 
   /// The objections to the change that were not overridden.
-  public internal(set) var objections: Objections
+  package internal(set) var objections: Objections
 
   // MARK: What observing has found
 
@@ -86,7 +86,7 @@ public struct PreparedEdit: Sendable {
   package var takesLinkSteps: Bool { !steps.isEmpty && plan.isImpossibleInOneReload }
 
   /// The effects of the restart that will follow the change, one clause each; empty if none will.
-  public var restartNotes: [String] { restarts.shown?.restartNotes ?? [] }
+  var restartNotes: [String] { restarts.shown?.restartNotes ?? [] }
 
   /// True if the change gives a cluster with several members another encryption.
   var changesEncryptionOfMembers: Bool {

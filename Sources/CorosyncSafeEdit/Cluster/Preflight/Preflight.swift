@@ -43,7 +43,7 @@ public enum Preflight {
   ///   - state: The state of the running cluster.
   ///   - needsQuorum: True if the file can't be written without quorum, as on Proxmox VE.
   /// - Returns: The failed checks; empty if all pass.
-  public static func findings(
+  package static func findings(
     live configuration: Configuration, candidate: Configuration, in state: ClusterState,
     needsQuorum: Bool = false
   ) -> [Finding] {

@@ -1,9 +1,9 @@
 public import CorosyncConf
 
 /// The result of checking that a cluster runs a configuration: the differences between them.
-public struct Verification: Sendable, Hashable {
+package struct Verification: Sendable, Hashable {
   /// A difference between the cluster and the configuration.
-  public enum Failure: Sendable, Hashable {
+  package enum Failure: Sendable, Hashable {
     /// A member reports another `config_version`; `found` is nil if it reports none.
     case memberVersion(NodeID, found: UInt64?)
     /// A node that was a member before the change is not one any more.
@@ -30,13 +30,13 @@ public struct Verification: Sendable, Hashable {
   }
 
   /// The `config_version` that every member must report.
-  public let version: UInt64
+  package let version: UInt64
 
   /// The differences, in the order of the cases; empty if the cluster runs the configuration.
-  public let failures: [Failure]
+  package let failures: [Failure]
 
   /// True if there are no differences.
-  public var isComplete: Bool { failures.isEmpty }
+  package var isComplete: Bool { failures.isEmpty }
 
   /// Returns the members, other than the local node, that report another `config_version` or none.
   func outdated(besides local: NodeID) -> [NodeID] {
@@ -119,7 +119,7 @@ extension Verification.Failure {
   /// Returns the difference as one clause, with the names of the configuration's nodes.
   ///
   /// `version` is the `config_version` that every member must report.
-  public func message(in configuration: Configuration, version: UInt64) -> String {
+  package func message(in configuration: Configuration, version: UInt64) -> String {
     func name(_ key: some CustomStringConvertible) -> String {
       configuration.secrets.redacted(key.description)
     }

@@ -7,22 +7,22 @@ import SystemPackage
 /// A reader of the files and names on a machine that a daemon reads along with its configuration.
 ///
 /// These are the key file, `uidgid.d`, users and host names.
-public struct HostReader: Sendable {
+package struct HostReader: Sendable {
   /// The lookup of users and groups.
-  public var users: UserLookup
+  package var users: UserLookup
 
   /// The lookup of host names; nil to look none up.
-  public var resolver: Resolver?
+  package var resolver: Resolver?
 
   /// Returns the files in `uidgid.d` beside the configuration, parsed for a version.
-  public var uidgidFiles: @Sendable (_ release: Release) -> [UidgidFile]
+  package var uidgidFiles: @Sendable (_ release: Release) -> [UidgidFile]
 
   /// Returns the number of bytes that the daemon reads from a key file, or the reason why it can't
   /// be read.
-  public var keyFile: @Sendable (_ path: String) -> HostFacts.KeyFile.Content
+  package var keyFile: @Sendable (_ path: String) -> HostFacts.KeyFile.Content
 
   /// Returns this machine's nodeid and addresses; nil if it is not a node of the running cluster.
-  public var machine: @Sendable () -> HostFacts.Machine?
+  package var machine: @Sendable () -> HostFacts.Machine?
 
   /// Returns the time since 1970 at which the daemon started; nil if that is not known.
   var daemonStart: @Sendable () -> Duration? = { nil }
@@ -106,7 +106,7 @@ extension HostReader {
   /// Returns a reader for this machine, which looks for the directory `uidgid.d` beside `file`.
   ///
   /// `node` returns the nodeid of this machine; nil if it is not a node of the running cluster.
-  public static func system(
+  package static func system(
     beside file: String, node: @escaping @Sendable () -> NodeID?
   ) -> HostReader {
     HostReader(
