@@ -1,4 +1,4 @@
-public import CorosyncConf
+package import CorosyncConf
 
 /// The reason why the running daemon could not be asked or changed.
 @nonexhaustive

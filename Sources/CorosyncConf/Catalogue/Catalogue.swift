@@ -26,8 +26,7 @@ public enum Catalogue {
   /// The entry for the name of a key in a section.
   ///
   /// `ring1_addr` gives the entry `ringX_addr`, `exec_ping` gives `exec_NAME`. In a section that
-  /// accepts any name, unknown names give the entry `*`: see ``CatalogueKey/isWildcard``. Takes
-  /// constant time.
+  /// accepts any name, unknown names give the entry `*`. Takes constant time.
   ///
   /// - Parameters:
   ///   - name: the name as written in the file.

@@ -1,8 +1,7 @@
 /// A key that a corosync configuration can have, with all that is known about it.
 ///
-/// The catalogue also has keys of the map that no file sets, and keys that only old versions know:
-/// see ``origin`` and ``retirement``. Source: the daemon's parser and the functions named in
-/// ``source``, corosync.conf(5), votequorum(5), corosync-qdevice(8), cmap_keys(7).
+/// The catalogue also has keys of the map that no file sets, and keys that only old versions know.
+/// Source: the daemon's parser, corosync.conf(5), votequorum(5), corosync-qdevice(8), cmap_keys(7).
 public final class CatalogueKey: Sendable {
   private let entry: CatalogueKeyTableRow
 

@@ -1,8 +1,7 @@
 /// The meaning of a configuration file to the daemon, as typed values.
 ///
-/// All values come from the ``Projection``, the map that the daemon makes of the file, so repeated
-/// keys and sections are treated as the daemon treats them. A value that the daemon refuses is
-/// missing.
+/// All values come from the map that the daemon makes of the file, so repeated keys and sections
+/// are treated as the daemon treats them. A value that the daemon refuses is missing.
 public final class Configuration: Sendable {
   /// The parsed file.
   public let document: Document

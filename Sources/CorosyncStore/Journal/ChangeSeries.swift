@@ -17,7 +17,7 @@ public struct ChangeSeries: Hashable, Sendable {
     /// The purpose of the series; the same command always has the same purpose.
     public var purpose: String
 
-    /// A title for each change, in order: at least one, and at most ``ChangeSeries/limit``.
+    /// A title for each change, in order: at least one, and at most 64.
     public var titles: [String]
 
     /// The content before the first change and after each change: one more than there are titles.

@@ -1,4 +1,4 @@
-public import SystemPackage
+package import SystemPackage
 
 extension Journal {
   /// The most bytes in a record: enough for the contents of a long series.

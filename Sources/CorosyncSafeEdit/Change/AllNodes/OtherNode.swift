@@ -1,4 +1,4 @@
-public import CorosyncConf
+package import CorosyncConf
 import CorosyncStore
 
 /// The file, addresses and cluster state of another member, as it reports it.

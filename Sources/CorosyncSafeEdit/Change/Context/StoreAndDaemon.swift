@@ -157,8 +157,8 @@ extension SafeEditor {
   /// - Parameters:
   ///   - path: The path of the file; nil for the one that the running corosync uses.
   ///   - command: The name of the program that makes the changes, for the journal.
-  ///   - options: The options of the changes; ``EditOptions/host`` is filled in, and so are
-  ///     ``EditOptions/release`` and ``EditOptions/reach`` unless you have set them.
+  ///   - options: The options of the changes; ``EditOptions/release`` and ``EditOptions/reach``
+  ///     are filled in unless you have set them.
   ///   - observer: The receiver of questions and events. The default writes every change that
   ///     passes all checks without a question.
   /// - Returns: The editor, which has not read the file yet.

@@ -1,4 +1,4 @@
-public import CorosyncConf
+package import CorosyncConf
 
 /// A comparison of the running cluster with the file.
 package struct RunningProof: Sendable {

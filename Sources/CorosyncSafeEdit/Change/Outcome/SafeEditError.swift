@@ -26,7 +26,7 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
   case seriesNeedsCluster(ChangeSeries)
   /// The new content can't be derived from the file.
   case edit(EditError)
-  /// There are objections to the change, in ``PreparedEdit/objections``.
+  /// There are objections to the change, in ``reasons``.
   case refused(PreparedEdit)
   /// The file was changed after the candidate was made from it.
   ///

@@ -1,4 +1,4 @@
-public import CorosyncConf
+package import CorosyncConf
 
 /// The objections to a change: errors in the file, hazards, and failed checks of the cluster.
 package struct Objections: Sendable, Hashable {

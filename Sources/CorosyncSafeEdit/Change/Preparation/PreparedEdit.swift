@@ -1,5 +1,5 @@
 public import CorosyncConf
-public import CorosyncStore
+package import CorosyncStore
 
 /// A change that is ready to be written, with its effect and the objections to it.
 public struct PreparedEdit: Sendable {
@@ -10,7 +10,7 @@ public struct PreparedEdit: Sendable {
   /// the cluster runs.
   package let snapshot: Snapshot
 
-  /// The configuration in ``snapshot``.
+  /// The configuration before the change.
   public let live: Configuration
 
   /// The new configuration, with its new `config_version`.

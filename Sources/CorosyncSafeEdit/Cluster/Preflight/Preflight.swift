@@ -1,4 +1,4 @@
-public import CorosyncConf
+package import CorosyncConf
 
 /// The checks of a running cluster before its configuration is changed.
 public enum Preflight {

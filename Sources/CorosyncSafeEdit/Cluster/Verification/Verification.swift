@@ -1,4 +1,4 @@
-public import CorosyncConf
+package import CorosyncConf
 
 /// The result of checking that a cluster runs a configuration: the differences between them.
 package struct Verification: Sendable, Hashable {

@@ -3,7 +3,7 @@ import CorosyncStore
 
 /// A comparison of all members with the file; encodes as the JSON of `corosync-edit verify`.
 ///
-/// It has all that the command prints, including the ``RunningProof`` of this node.
+/// It has all that the command prints.
 public struct VerifyReport: Sendable, Encodable {
   /// A reason why the cluster does not run the file, or is not known to.
   public struct Problem: Sendable, CustomStringConvertible {

@@ -1,4 +1,4 @@
-public import CorosyncConf
+package import CorosyncConf
 import CorosyncRuntime
 import CorosyncStore
 import Glibc
