@@ -66,7 +66,7 @@ extension UserLookup {
     _ name: [UInt8],
     find: (UnsafePointer<CChar>, UnsafeMutablePointer<CChar>, Int) -> (Int32, UInt32?)
   ) -> Answer {
-    let name = name.map { CChar(bitPattern: $0) } + [0]
+    let name = name.map { CChar(truncatingIfNeeded: $0) } + [0]
     var size = 1024
     while size <= 1 << 20 {
       var buffer = [CChar](repeating: 0, count: size)

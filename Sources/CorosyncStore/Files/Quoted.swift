@@ -21,7 +21,7 @@ extension FilePath {
 
   /// Makes a path from its bytes; nil if there is a NUL among them.
   init?(bytes: some Sequence<UInt8>) {
-    var characters = bytes.map(CChar.init(bitPattern:))
+    var characters = bytes.map { CChar(truncatingIfNeeded: $0) }
     guard !characters.contains(0) else { return nil }
     characters.append(0)
     self.init(platformString: characters)
