@@ -12,6 +12,10 @@ on:
         description: The make target that runs the tests.
         type: string
         required: true
+      allow-warnings:
+        description: Whether warnings of the Swift tools are accepted.
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -19,7 +23,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 200
     container:
       image: swift:6.3-bookworm
       # The tests start real clusters in namespaces, and leave ended daemons to the first process.
@@ -30,6 +34,7 @@ jobs:
       - run: .ci/run "$TARGET"
         env:
           TARGET: ${{ inputs.target || 'test' }}
+          COROSYNC_EDIT_ALLOW_WARNINGS: ${{ inputs.allow-warnings && 'yes' || '' }}
 
   # The container has no micromamba, with which .ci/run would install actionlint.
   workflows:

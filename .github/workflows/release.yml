@@ -16,6 +16,8 @@ jobs:
     uses: ./.github/workflows/ci.yml
     with:
       target: test-all
+      # The image gets each new Swift 6.3, whose new warnings must not hold up a release.
+      allow-warnings: true
 
   # If arm64 fails here or in the next job, the release is published without it. The timeouts are on
   # the steps, because the timeout of a job cancels it, which continue-on-error does not cover.

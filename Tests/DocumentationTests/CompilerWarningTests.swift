@@ -9,6 +9,8 @@ struct CompilerWarningTests {
     ("make build", false), ("make .build/release/corosync-edit", false),
     // `.ci/run` builds with this script.
     ("Tests/Scripts/build-tests program", true),
+    // The release workflow sets this.
+    ("COROSYNC_EDIT_ALLOW_WARNINGS=yes Tests/Scripts/build-tests program", false),
   ])
   func `warnings are errors only in the builds for tests`(command: String, areErrors: Bool) throws {
     let folder = try CommandFolder()
