@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-/// An operator who follows the printed advice; `README.md` says what must hold.
+/// An operator who follows the printed advice; ``AdviceFollower/Flaw`` lists what fails a run.
 @Suite(.slowInDebugBuild) struct AdviceTests {
   private static let name = "advice"
 

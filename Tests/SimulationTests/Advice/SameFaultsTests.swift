@@ -4,6 +4,9 @@ import TestSupport
 import Testing
 
 /// The faults of a broken cluster don't depend on the node or the command that lists them.
+///
+/// Nodes that reach the same machines must list the same faults, and the same as `doctor --fix
+/// --dry-run`. If `verify` fails, `doctor` must find a fault.
 @Suite(.slowInDebugBuild) struct SameFaultsTests {
   private static let name = "faults"
 

@@ -100,6 +100,9 @@ final class EditSimulation: EditedCluster, Sendable {
 
 extension EditSimulation {
   /// Lets the command fail somewhere, recovers, and runs it again.
+  ///
+  /// A rollback must end at what ran, no daemon may load an edit that the user did not ask for, and
+  /// the next attempt must succeed.
   private func playWithFaults(after edited: String?) throws -> (faults: [Fault], [String]) {
     let words = try scenario.words(for: self)
     let loadedBefore = nodes.map(\.contentsRun.count)

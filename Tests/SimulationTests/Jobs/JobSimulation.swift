@@ -8,6 +8,14 @@ import TestSupport
 @testable import CorosyncSafeEdit
 
 /// A job on simulated machines, with whatever goes wrong meanwhile, and a second operator.
+///
+/// When the faults have ended, an operator follows the advice. Then:
+///
+/// - The job is done on all machines, or all are as before: file, key, certificates and services.
+/// - No record, temporary key or former certificate is left.
+/// - Every node can start from its files, and joins the others.
+/// - "Done", "rolled back" and a refusal were true when they were printed.
+/// - The second operator has confirmed no part of the job.
 final class JobSimulation: Sendable {
   /// What an operator types.
   private enum Command: CaseIterable {

@@ -1,6 +1,12 @@
 import Synchronization
 
 /// The conditions of a ``FailureScenario``, besides those of the ``LossJudge``.
+///
+/// After `recover` and `doctor --fix`, all nodes are members, run one file and have no record. The
+/// file has the change, or not, as the user was told.
+///
+/// With a second event, a rollback must not leave fewer members, less quorum or more quorate
+/// partitions than a change that was confirmed in time.
 extension FailureSimulation {
   private func require(_ condition: Bool, else failure: @autoclosure () -> String) {
     if condition { return }

@@ -2,6 +2,11 @@ import TestSupport
 import Testing
 
 /// From any loss of machines, the printed commands lead to a lasting quorum.
+///
+/// - Every advised command succeeds.
+/// - No command costs quorum, except for an announced instant when the device's last vote goes.
+/// - No file has the votes that were set at run time.
+/// - In the end, and after a cold start, the survivors are quorate and `doctor` finds no fault.
 @Suite(.slowInDebugBuild) struct LostNodeTests {
   /// Runs a test on the survivors of a loss.
   private func after(_ loss: NodeLoss, _ body: (SimulatedSurvivors) throws -> Void) throws {

@@ -44,6 +44,17 @@ struct RepairProspects {
   // MARK: The end
 
   /// The machines that must end as members of one quorate partition; empty if none must.
+  ///
+  /// These are:
+  ///
+  /// - all, if ssh reaches all, one has a key, and one has a valid file whose addresses connect
+  ///   them;
+  /// - otherwise those that can join the only quorate partition, if its file still exists, and its
+  ///   key is on a member or on a node that joins;
+  /// - otherwise a reached majority, if no other machine runs the cluster.
+  ///
+  /// Nothing is promised if filters exist and no partition is quorate, because the end depends on
+  /// which nodes meet first.
   var promised: Set<Int> {
     // With other nodes or votes, the end depends on the file that the user chooses.
     let current = own.filter { state.site?.machines[$0].isRemoved == false }

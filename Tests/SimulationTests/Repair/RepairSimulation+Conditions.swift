@@ -6,6 +6,34 @@ import TestSupport
 @testable import CorosyncSafeEdit
 
 /// What must hold before, during and after a repair.
+///
+/// - Before: Nodes that reach the same machines print the same plan, and a dry run changes nothing.
+///   A twin cluster, whose names and nodelist are in the opposite order, gets the same file, key
+///   and steps.
+/// - At a question: The repair asks for a choice only if the machines really differ in what they
+///   run, in their best files, votes or keys, or if a verified change could be undone. It asks for
+///   `--force` only if the risk exists.
+/// - During: No partition loses quorum, and no resource stops, without that `--force`; `--from`
+///   gives up the other side of a split brain. No second partition becomes quorate. No disabled
+///   service starts.
+/// - After each command: Every quorate node is still quorate. Without `--from`, a member runs what
+///   it or most members ran, it changes its key only for one that more members had on disk, and no
+///   verified change is undone. No started daemon stays outside, and none was restarted only for
+///   the network. A loss of quorum is reported.
+/// - In the end: The promised machines run the file and key on their disks, with the device. If all
+///   nodes are members, Pacemaker runs wherever the repair started corosync, and no record is left.
+/// - The result: Success is true. Otherwise the first remaining cause is true, and is nothing that
+///   a repair could correct. A network fault comes first.
+/// - Afterwards: Every former file and key is still on its machine. A machine of another cluster is
+///   unchanged, and was sent no key. A further run changes nothing.
+///
+/// Two exceptions are explained here, and the others where they are made:
+///
+/// - The conditions after a command are not checked if a fault has struck it, nor are quorum and
+///   resources if a daemon died. The fault itself does that harm. The next command is judged in
+///   full.
+/// - `--force members` accepts a loss of quorum, and other settings or keys. Members without ssh
+///   reload whatever they have, as the objection says.
 extension RepairSimulation {
   /// The faults that change the membership by themselves.
   private static let daemonLosses: Set<Fault> = [.powerLoss, .blackout, .deadDaemon]

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-/// `doctor --fix` on generated broken clusters; `README.md` says what must hold.
+/// `doctor --fix` on generated broken clusters; ``RepairSimulation`` says what must hold.
 @Suite(.slowInDebugBuild) struct RepairTests {
   private static let name = "repair"
 

@@ -7,6 +7,8 @@ import Testing
 @testable import CorosyncSafeEdit
 
 /// One fault at each of many moments while three nodes rehearse a move.
+///
+/// No socket or lock may stay, no file may be written, and the next rehearsal must work.
 @Suite(.slowInDebugBuild) struct RehearsalFaultTests {
   private static let content = Array(Simulation.content(nodes: 3).utf8)
 

@@ -6,6 +6,19 @@ import SystemPackage
 import TestSupport
 
 /// The conditions of a change in steps, besides those of every change.
+///
+/// - At the question, every agent that began a rehearsal has lived to close its sockets.
+/// - At a reload, no daemon refuses the links, or finds a port in a rehearsal. None loses its only
+///   working link without an ``Excuse``.
+/// - At a step, all nodes have run the step before, and no step of this command has failed.
+/// - At "done", all nodes have run the result. Short timers are gone, or a warning names them.
+/// - Without faults, the command needs no help and leaves no record. No link ends up on a network
+///   that is down from the start.
+/// - Before `recover`, an unconfirmed change is undone. So are its earlier steps, unless the
+///   command has said that it stopped, or programs were killed on all nodes or twice on one.
+/// - In the end, all nodes run exactly the settings from before or after the change, and no record
+///   is left. No daemon has skipped a step. The encryption has changed with short timers, except
+///   with `--confirm-within`.
 extension SeriesSimulation {
   private typealias Settings = [CmapKey: CmapValue]
 

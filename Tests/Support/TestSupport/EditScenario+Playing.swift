@@ -48,6 +48,10 @@ extension EditScenario {
   }
 
   /// Runs the command after the hand edit, and follows its advice; returns what has gone wrong.
+  ///
+  /// The verdict on the first command must be the one that the scenario predicts. In the end, all
+  /// daemons and files have the wanted settings, no member was lost, and the edit is still on some
+  /// disk. Exchanged nodeids must be refused with the reason.
   public func play(on cluster: some EditedCluster, after edited: String?) throws -> [String] {
     let membership = try cluster.membership()
     let words = try words(for: cluster)

@@ -33,7 +33,9 @@ public protocol RenumberedCluster {
 extension RenumberingScenario {
   /// Runs the first command, and lets an ``AdviceFollower`` go on; returns the violated conditions.
   ///
-  /// Each moved link may take one command, and two more are allowed.
+  /// Each moved link may take one command, and two more are allowed. Then all living nodes are
+  /// members, run the wanted file, and have no record. A command that has succeeded has left a
+  /// whole cluster, and a partition that was the only quorate one has never lost quorum.
   public func play(on cluster: some RenumberedCluster) throws -> [String] {
     let wanted = renumbering(cluster.formerFile, cluster.prefix)
     // If all daemons were restarted with corrected names, nothing is left to do.

@@ -43,19 +43,30 @@ public struct AdviceFollower {
 
   /// The ways in which advice can be wrong.
   public enum Flaw: String, Sendable {
+    /// A refusal is no flaw if the members have changed since the command was printed.
     case refused = "an advised command is refused"
+    /// The command fails on a full disk, or starts a daemon in vain behind a closed port.
     case defeated = "an advised command fails on a fault that was named before"
+    /// This is no flaw if the recovery has only rolled back a step that was open.
     case failedRecovery = "an advised recovery fails, and leaves the work unfinished"
     case needlessForce = "an advised --force is not needed"
     case circle = "a state comes back after its advice was followed"
     case unexplained = "a fault remains without a command or a cause"
+    /// Quorum, a member or a resource is lost without a warning about quorum, that node or that
+    /// resource; a step in a plan is no warning. The restart of a healthy member by a repair counts
+    /// too, as does a restart of pmxcfs that makes `/etc/pve` hang on other nodes.
     case unannouncedLoss = "something is lost without a warning"
+    /// ssh reaches a node that runs corosync in another partition.
     case forcedQuorum = "forcing quorum is advised beside a node that is known to run"
+    /// The return causes a loss, or the node reaches only some members.
     case harmfulReturn = "a node that was only unplugged does harm when it comes back"
     case repeatedError = "an error is printed twice"
+    /// No simulated machine has a wrong clock or MTU, so these are always false.
     case falseCause = "an outside cause is named that is absent"
     case forgottenCause = "a closed port is no longer named, although it is still closed"
+    /// Nodes that are dead for good don't count.
     case stranded = "the advice ends before the cluster is whole"
+    /// One round for each fault is allowed, and two more.
     case detour = "the cluster is whole only after too many rounds"
   }
 
