@@ -49,6 +49,13 @@ struct CorosyncEditCommand: ParsableCommand {
   /// Runs the command and returns its exit code; for a ``CommandError`` this is the status of the
   /// failure.
   static func exitCodeOfRun() -> Int32 {
+    let settled = SettledChanges()
+    let code = Invocation.$settled.withValue(settled) { exitCodeOfCommand() }
+    if code == ExitStatus.refused.rawValue { Console().complain(settled.linesAfterRefusal) }
+    return code
+  }
+
+  private static func exitCodeOfCommand() -> Int32 {
     var console = Console()
     let arguments = Invocation.current.arguments
     do {

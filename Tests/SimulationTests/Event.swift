@@ -243,7 +243,7 @@ extension World.State {
     schedule(.gather, after: random.number(.seconds(1)...(.seconds(8))))
   }
 
-  private mutating func startMachine(_ node: Int) {
+  mutating func startMachine(_ node: Int) {
     guard !nodes[node].isUp, !nodes[node].isGone else { return }
     nodes[node].isUp = true
     tell("node \(node + 1) starts")

@@ -39,6 +39,7 @@ import Testing
   private static let killed = [
     "set totem.token 5000", "set totem.token 5000 --here",
     "set totem.token 5000 --confirm-within 10s", "link move 0 \(network)", "key renew",
+    "node remove node3 --stop", "set totem.crypto_cipher aes128",
   ]
 
   @Test func `no command is left out`() {
@@ -76,6 +77,41 @@ import Testing
       _ = cluster.world.type(TypedCommand("corosync-edit recover", on: node))
       cluster.pause(seconds: 120)
       #expect(!cluster.typeAtOnce("verify").output.contains("unfinished"))
+    }
+  }
+
+  @Test(arguments: killed.prefix(2), [false, true])
+  func `a typo settles nothing`(after command: String, isOnPmxcfs: Bool) {
+    Cluster.run(isOnPmxcfs: isOnPmxcfs) { cluster in
+      Self.kill(command, in: cluster)
+      let before = Traces(in: cluster.world)
+      for typo in ["totem.tokne 4000", "totem.token soon"] {
+        let reply = cluster.typeAtOnce("set \(typo)")
+        #expect(reply.status == 1 && reply.output.hasSuffix("nothing was written\n"), "\(reply)")
+        #expect(Traces(in: cluster.world).differences(from: before) == [], "\(reply)")
+      }
+    }
+  }
+
+  @Test(arguments: killed.prefix(2))
+  func `a refusal after a recovery ends with what that did`(after command: String) {
+    Cluster.run { cluster in
+      Self.kill(command, in: cluster)
+      cluster.world.state.withLock { $0.nodes[2].testModeRefusal = "parse error" }
+      let reply = cluster.typeAtOnce("set totem.join 70")
+      let place = command.contains("--here") ? " on node2" : ""
+      let last =
+        "but before that, change 1, which had been left unfinished\(place), was rolled back\n"
+      #expect(reply.status == 1 && reply.output.hasSuffix(last), "\(reply)")
+    }
+  }
+
+  @Test func `sync copies the file that a killed change has left`() {
+    Cluster.run { cluster in
+      Self.kill("set totem.token 5000 --here", in: cluster)
+      let reply = cluster.type("sync --from node2")
+      #expect(reply.status == 0, "\(reply)")
+      #expect((0..<3).allSatisfy { cluster.content(on: $0).contains("token: 5000") }, "\(reply)")
     }
   }
 

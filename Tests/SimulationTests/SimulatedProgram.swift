@@ -151,17 +151,7 @@ extension SimulatedProgram: MachineEnvironment {
   }
 
   private func answer(_ stream: SimulatedStream, as role: AgentRole) {
-    let channel = JSONLineChannel(stream, on: self)
-    guard role == .node else {
-      try? MachineAgent(on: self, state: nil).serve(channel)
-      return
-    }
-    do {
-      let live = try live(command: NodeAgent.command, needsCluster: true)
-      try NodeAgent.run(for: live, channel, { _ in nil })
-    } catch {
-      try? channel.send(NodeGreeting(version: NodeProtocol.version, node: nil, problem: "\(error)"))
-    }
+    Agent.run(as: role, on: self, JSONLineChannel(stream, on: self))
   }
 
   var guardUnit: GuardUnit? { nil }

@@ -1,7 +1,7 @@
 /// The state of a running cluster, as one of its nodes reports it.
-public struct ClusterState: Sendable, Hashable {
+public struct ClusterState: Sendable, Hashable, Codable {
   /// A node that is in the membership, or was in it since the local node started.
-  public struct Member: Sendable, Hashable {
+  public struct Member: Sendable, Hashable, Codable {
     /// The id of the node.
     public let id: NodeID
 
@@ -31,7 +31,7 @@ public struct ClusterState: Sendable, Hashable {
   }
 
   /// A link from the local node to another node.
-  public struct Link: Sendable, Hashable {
+  public struct Link: Sendable, Hashable, Codable {
     /// The node at the other end.
     public let peer: NodeID
     /// The number of the link.
@@ -58,7 +58,7 @@ public struct ClusterState: Sendable, Hashable {
   }
 
   /// The vote of the quorum device for a node.
-  public enum DeviceVote: String, Sendable, Hashable {
+  public enum DeviceVote: String, Sendable, Hashable, Codable {
     /// The device casts its votes.
     case cast
     /// corosync-qdevice runs, but its server gives no vote or does not answer.
@@ -68,7 +68,7 @@ public struct ClusterState: Sendable, Hashable {
   }
 
   /// The votes as votequorum reports them.
-  public struct QuorumState: Sendable, Hashable {
+  public struct QuorumState: Sendable, Hashable, Codable {
     /// True if this partition is quorate.
     public let isQuorate: Bool
 

@@ -43,6 +43,19 @@ public enum IPAddress: Sendable, Hashable {
   }
 }
 
+/// An address is encoded as its text.
+extension IPAddress: Codable {
+  public init(from decoder: any Decoder) throws {
+    let value = try decoder.singleValueContainer()
+    guard let address = IPAddress(try value.decode(String.self)) else {
+      throw DecodingError.dataCorruptedError(in: value, debugDescription: "not an IP address")
+    }
+    self = address
+  }
+
+  public func encode(to encoder: any Encoder) throws { try description.encode(to: encoder) }
+}
+
 extension IPAddress: CustomStringConvertible {
   /// The address as inet_ntop(3) writes it: RFC 5952 for IPv6.
   public var description: String {

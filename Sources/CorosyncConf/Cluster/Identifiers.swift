@@ -1,5 +1,7 @@
 /// The id of a node, unique in the cluster: 1 to 65535 with knet.
-public struct NodeID: RawRepresentable, Sendable, Hashable, Comparable, CustomStringConvertible {
+public struct NodeID: RawRepresentable, Sendable, Hashable, Codable, Comparable,
+  CustomStringConvertible
+{
   public let rawValue: UInt32
 
   public init(rawValue: UInt32) { self.rawValue = rawValue }
@@ -10,7 +12,7 @@ public struct NodeID: RawRepresentable, Sendable, Hashable, Comparable, CustomSt
 }
 
 /// The number of a link, a network path between all nodes: 0 to 7 with knet, else 0.
-public struct LinkNumber: RawRepresentable, Sendable, Hashable, Comparable,
+public struct LinkNumber: RawRepresentable, Sendable, Hashable, Codable, Comparable,
   CustomStringConvertible
 {
   public let rawValue: UInt8

@@ -82,6 +82,9 @@ public struct EditOptions: Sendable {
   /// The checks that have run for the job or the move to which all changes with these options belong.
   var alreadyChecked: AlreadyChecked = []
 
+  /// The change that a command or a program has asked for; nil for the parts of other work.
+  var requestOfUser: EditRequest?
+
   /// Creates the default options, which override no checks.
   public init() {}
 

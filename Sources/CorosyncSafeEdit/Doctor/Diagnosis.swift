@@ -93,7 +93,7 @@ struct Diagnosis {
     return nodes.allSatisfy { node in
       guard let machine = survey[node.label] else { return false }
       // Without a provider, corosync counts no votes.
-      let lacksProvider = machine.diagnostics?.daemon.map { $0.quorum == nil } ?? false
+      let lacksProvider = machine.state.lacksQuorumProvider
       let isWorking = machine.isQuorate || lacksProvider
       return isWorking && machine.memberIDs == ids
     }

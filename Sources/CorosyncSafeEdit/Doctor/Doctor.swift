@@ -30,8 +30,8 @@ public struct Doctor: Sendable {
 
   let reach: NodeReach?
 
-  var local: any LocalFileEnvironment {
-    reach?.machine as? any LocalFileEnvironment ?? RealMachineEnvironment()
+  var local: any MachineEnvironment {
+    reach?.machine ?? RealMachineEnvironment()
   }
 
   /// Creates a doctor.

@@ -127,10 +127,7 @@ final class CommandTurn {
 
   /// Returns the rivals on which a command holds the ``TurnLock``.
   private func contenders(among rivals: [Rival]) -> [Rival] {
-    let replies = rivals.map(\.connection)
-      .ask(.machine(.look(onlyTurn: true)), within: .seconds(60))
-    return zip(rivals, replies).compactMap { rival, reply in
-      if case .busy = reply.answer { rival } else { nil }
-    }
+    let replies = rivals.map(\.connection).ask(Read(.hasTurn))
+    return zip(rivals, replies).filter { $1.answer[\.hasTurn].reply == true }.map(\.0)
   }
 }

@@ -6,9 +6,9 @@ package import SystemPackage
 package struct LocalMachine: Sendable {
   package static let real = LocalMachine(RealMachineEnvironment())
 
-  private let environment: any JobMachineEnvironment
+  private let environment: any MachineEnvironment
 
-  init(_ environment: any JobMachineEnvironment) { self.environment = environment }
+  init(_ environment: any MachineEnvironment) { self.environment = environment }
 
   package var isRoot: Bool { environment.isRoot }
   package var clock: any StoreClock { environment.clock }

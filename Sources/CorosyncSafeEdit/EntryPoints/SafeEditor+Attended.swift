@@ -11,7 +11,10 @@ extension SafeEditor {
     on renumbering: ObservedRenumbering? = nil, notesOfCopy: [String] = []
   ) throws(SafeEditError) -> ChangeOutcome {
     let restarts = methods.contains(.restart)
-    let editor = restarts ? restarting : self
+    var options = options
+    options.requestOfUser = request
+    let asking = SafeEditor(context.with(options: options))
+    let editor = restarts ? asking.restarting : asking
     let restarter = restarts ? try ChangeRestarter(context, request) : nil
     if renumbering == nil {
       if let outcome = try editor.continueWork(of: request, methods, restarter) { return outcome }

@@ -225,7 +225,7 @@ private struct StopServicesOnNewcomers: JobStep {
     for service in SystemService.stack {
       // corosync is always told to stop, whatever the state of its service says.
       let machines = running.filter { $0.state[service].isRunning || service == .corosync }
-      try context.perform(.service(service, .stop), on: machines.map(\.machine))
+      try context.perform(ControlService(service, .stop), on: machines.map(\.machine))
     }
   }
 
@@ -245,7 +245,7 @@ private struct StopServicesOnNewcomers: JobStep {
     let starts = SystemService.stack.reversed().flatMap { service in
       context.answers(
         of: job.former.machines(restored, where: service, \.isRunning),
-        to: .service(service, .start))
+        to: ControlService(service, .start))
     }
     job.former.startDependents(on: restored, context)
     let failures = answers.failures() + leftStopped + starts.failures()
@@ -276,11 +276,11 @@ private struct SendFilesToNewcomers: JobStep {
       files = try refusing(files.withAccess(of: file, in: store))
     }
     let machines = try job.newcomers(context).filter { !$0.runsFiles }.map(\.machine)
-    try context.perform(.replaceFiles(files), on: machines)
+    try context.perform(ReplaceFiles(files: files), on: machines)
   }
 
   func undo(_ context: JobContext) throws(StepFailure) {
-    try context.perform(.restoreFiles, on: context.outsiders)
+    try context.perform(RestoreFiles(), on: context.outsiders)
   }
 }
 
@@ -297,7 +297,7 @@ private struct StartCorosync: JobStep {
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    try context.perform(.service(.corosync, .start), on: context.outsiders)
+    try context.perform(ControlService(.corosync, .start), on: context.outsiders)
     try context.awaitMembership(of: context.outsiders)
   }
 
@@ -306,7 +306,7 @@ private struct StartCorosync: JobStep {
 
   /// A machine stops corosync before it restores its files.
   func undo(_ context: JobContext) throws(StepFailure) {
-    try context.perform(.restoreFiles, on: context.outsiders)
+    try context.perform(RestoreFiles(), on: context.outsiders)
   }
 }
 
@@ -328,7 +328,7 @@ private struct StartPacemaker: JobStepWithoutUndo {
     try distributeKey(to: machines, context)
     try context.requireSBD(on: machines)
     do {
-      try context.perform(.service(.pacemaker, .start), on: machines)
+      try context.perform(ControlService(.pacemaker, .start), on: machines)
       try context.awaitPacemakers(on: machines)
     } catch {
       // A Pacemaker that has exited because it can't be fenced stays up at its second start.
@@ -351,7 +351,7 @@ private struct StartPacemaker: JobStepWithoutUndo {
       let key = try context.key(at: path, on: source.machine)
     else { return }
     let others = states.filter { !$0.machine.isMember && $0.state.keys != source.state.keys }
-    try context.perform(.putPacemakerKey(Data(key)), on: others.map(\.machine))
+    try context.perform(PutPacemakerKey(key: Data(key)), on: others.map(\.machine))
   }
 }
 

@@ -78,7 +78,7 @@ struct LeaveClusterJob: Job {
 
   func finish(_ context: JobContext) -> [Objection] {
     guard putsFilesAside else { return [] }
-    return context.outsiders.compactMap { context[$0] }.answers(to: .leave).failures().map {
+    return context.outsiders.compactMap { context[$0] }.ask(PutFilesAside()).failures().map {
       Objection(node: $0.node, message: "it keeps its files: \($0.message)")
     }
   }
@@ -193,8 +193,8 @@ private struct StopAndDisableServices: JobStep {
     try stopPacemaker(context)
     for service in SystemService.stack {
       let machines = former.machines(leaving, where: service, \.isInstalled)
-      try context.perform(.service(service, .stop), on: machines)
-      try context.perform(.service(service, .disable), on: machines)
+      try context.perform(ControlService(service, .stop), on: machines)
+      try context.perform(ControlService(service, .disable), on: machines)
     }
     try context.wait { () throws(StepFailure) in
       let members = try context.cluster().state.joinedIDs
@@ -206,7 +206,8 @@ private struct StopAndDisableServices: JobStep {
   /// Stops Pacemaker, which has as much time to move its resources as its service gives it.
   private func stopPacemaker(_ context: JobContext) throws(StepFailure) {
     let machines = former.machines(context.outsiders, where: .pacemaker, \.isRunning)
-    let stopFailures = context.answers(of: machines, to: .service(.pacemaker, .stop)).failures()
+    let stopFailures = context.answers(of: machines, to: ControlService(.pacemaker, .stop))
+      .failures()
     try context.wait(extra: .seconds(30 * 60)) { () throws(StepFailure) in
       let states = try context.states(of: machines, services: [.pacemaker])
       // A request that has merely timed out leaves the service stopping, and the wait goes on. If
@@ -226,9 +227,9 @@ private struct StopAndDisableServices: JobStep {
     try context.updateFile(ofStopped: leaving)
     for service in SystemService.stack.reversed() {
       try context.perform(
-        .service(service, .enable), on: former.machines(leaving, where: service, \.isEnabled))
+        ControlService(service, .enable), on: former.machines(leaving, where: service, \.isEnabled))
       try context.perform(
-        .service(service, .start), on: former.machines(leaving, where: service, \.isRunning))
+        ControlService(service, .start), on: former.machines(leaving, where: service, \.isRunning))
     }
     try context.awaitMembership(of: leaving)
     former.startDependents(on: leaving, context)
@@ -246,7 +247,7 @@ private struct RemoveNodesFromPacemaker: JobStepWithoutUndo {
   func run(_ context: JobContext) throws(StepFailure) {
     try context.wait { () throws(StepFailure) in
       guard let (member, name) = try known(context).first else { return [] }
-      try context.perform(.pacemaker(.forget(name)), on: [member])
+      try context.perform(PacemakerTask.forget(name), on: [member])
       return [
         Objection(
           node: member.name, message: "its Pacemaker still lists \(escaped(name))",
@@ -262,7 +263,7 @@ private struct RemoveNodesFromPacemaker: JobStepWithoutUndo {
     let carriers = try context.workloads(of: context.members).filter { $0.value.pacemaker != nil }
     if carriers.isEmpty { throw StepFailure("Pacemaker does not respond on any member") }
     // Pacemaker's node cache can still have a node that its configuration has lost.
-    let caches = try context.outputs(of: .pacemaker(.listNodes), on: carriers.map(\.machine))
+    let caches = try context.outputs(of: PacemakerTask.listNodes, on: carriers.map(\.machine))
     var known: [(member: Participant, name: String)] = []
     for (carrier, cache) in zip(carriers, caches) {
       for node in context.outsiders {
@@ -290,6 +291,6 @@ extension JobContext {
   func updateFile(ofStopped machines: [Participant]) throws(StepFailure) {
     let file = try cluster().live.document.bytes
     let outdated = try states(of: machines).filter { !$0.state.isRunning && $0.state.bytes != file }
-    try perform(.putFile(file, by: runner.command), on: outdated.map(\.machine))
+    try perform(PutFiles(file, by: runner.command), on: outdated.map(\.machine))
   }
 }

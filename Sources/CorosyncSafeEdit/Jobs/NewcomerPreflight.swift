@@ -76,7 +76,7 @@ package struct NewcomerPreflight {
           "install its package; if that starts corosync: \(machine.line("systemctl stop corosync"))"
         }
       add("corosync-missing", "corosync is not installed there", advice)
-    } else if mustAskCorosync, report.cannotAsk == true {
+    } else if mustAskCorosync, report.cannotAsk {
       add(
         "corosync-not-asked", "the build of corosync-edit there can't connect to corosync",
         "use the full build, from the package or \"make install\"")

@@ -26,7 +26,7 @@ struct NodeAbsentAtKeyRenewal {
       guard let machine = machines.first(where: { $0.label == node.label }) else {
         let reason = missing.first { $0.label == node.label }?.reasonOrSilence
         return NodeAbsentAtKeyRenewal(
-          node: node, obstacle: reason ?? NodeAnswer.makesNoSense, machine: nil)
+          node: node, obstacle: reason ?? "it does not respond", machine: nil)
       }
       let report = machine.report
       let inFile = report.configuration?.totem.crypto.key?.value
@@ -58,10 +58,8 @@ struct NodeAbsentAtKeyRenewal {
     guard let key = try runner.state.fileSystem.contentIfPresent(of: FilePath(path)) else {
       throw Objection(message: "\(redacted(path)) is missing here")
     }
-    let putFile = MachineTask.putFile(live.document.bytes, by: runner.command)
-    for task in [.putKey(Data(key), path: path), putFile] {
-      _ = try machine.answer(to: .machine(task))
-    }
+    try machine.ask(PutKey(key: Data(key), path: path))
+    try machine.ask(PutFiles(live.document.bytes, by: runner.command))
   }
 }
 

@@ -296,7 +296,7 @@ private struct WriteTemporaryKey: JobStep {
       let holder = try context.states(of: context.members, keys: [job.path])
         .first { !$0.state.keys.isEmpty }
       if let holder { return try context.copyKey(from: job.path, on: holder.machine) }
-      try context.perform(.putKey(Data(context.newKey), path: job.path), on: context.members)
+      try context.perform(PutKey(key: Data(context.newKey), path: job.path), on: context.members)
     } catch {
       // No daemon reads the new key yet, so a failure counts as a refusal.
       throw StepFailure(refused: error.error)
@@ -363,7 +363,7 @@ private struct RemoveTemporaryKey: JobStepWithoutUndo {
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    try context.perform(.dropNewKeys(of: job.place), on: context.members)
+    try context.perform(DropNewKeys(place: job.place), on: context.members)
   }
 }
 
@@ -380,6 +380,6 @@ extension JobContext {
     let others = try states(of: members, keys: [target]).filter {
       $0.state.keys[target] != checksum
     }
-    try perform(.putKey(Data(key), path: target), on: others.map(\.machine))
+    try perform(PutKey(key: Data(key), path: target), on: others.map(\.machine))
   }
 }

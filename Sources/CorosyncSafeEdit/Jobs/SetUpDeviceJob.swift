@@ -267,7 +267,7 @@ extension SetUpDeviceJob {
   private func checkMachines(_ context: JobContext) throws(StepFailure) -> [String] {
     let net = Configuration(Document(Array(contents.last ?? Data()))).quorum.device?.net
     let port = net?.portInEffect ?? QuorumDeviceNet.defaultPort
-    let check = MachineTask.device(.checkNode(server: host, port: port))
+    let check = DeviceTask.checkNode(server: host, port: port)
     let outputs = zip(context.members, try context.outputs(of: check, on: context.members))
     var found = outputs.flatMap { node, output in
       Self.objections(to: Self.findings(in: output), on: node.name) { command in
@@ -370,15 +370,15 @@ private struct MakeCertificates: JobStep {
     let host = try job.reachHost(context)
     let cluster = job.cluster ?? ""
     func onFirst(_ task: DeviceTask) throws(StepFailure) -> Data {
-      Data(try context.outputs(of: .device(task), on: Array(context.members.prefix(1))).joined())
+      Data(try context.outputs(of: task, on: Array(context.members.prefix(1))).joined())
     }
     let authority = Data(try host.output(of: .readAuthority))
-    try context.perform(.device(.begin(authority: authority)), on: context.members)
+    try context.perform(DeviceTask.begin(authority: authority), on: context.members)
     // The first member gets a certificate signed, and the others get a copy with its private key.
     let request = try onFirst(.request(cluster: cluster))
     let certificate = Data(try host.output(of: .sign(cluster: cluster, request: request)))
     let pair = try onFirst(.takeCertificate(certificate))
-    try context.perform(.device(.takePair(pair)), on: Array(context.members.dropFirst()))
+    try context.perform(DeviceTask.takePair(pair), on: Array(context.members.dropFirst()))
   }
 
   /// Also starts the services that ran before, which need their old certificates and settings.
@@ -386,10 +386,10 @@ private struct MakeCertificates: JobStep {
     // The cluster works without this, so a host that does not answer fails no rollback.
     defer { try? restoreSignedCertificate(context) }
     let formerlyRunning = job.former.machines(context.members, where: .device, \.isRunning)
-    let answers =
-      context.answers(of: context.members, to: .device(.restore))
-      + context.answers(of: formerlyRunning, to: .service(.device, .start))
-    _ = try answers.all()
+    let failures =
+      context.answers(of: context.members, to: DeviceTask.restore).failures()
+      + context.answers(of: formerlyRunning, to: ControlService(.device, .start)).failures()
+    guard failures.isEmpty else { throw StepFailure(failures) }
   }
 
   /// Gives the host back what it had for the cluster's name, so that the next setup is not refused.
@@ -404,7 +404,7 @@ private struct MakeCertificates: JobStep {
 extension JobContext {
   /// Returns the certificates that each member has for a cluster.
   fileprivate func certificateChains(of cluster: String) throws(StepFailure) -> [CertificateChain] {
-    try outputs(of: .device(.readCertificates(cluster: cluster)), on: members)
+    try outputs(of: DeviceTask.readCertificates(cluster: cluster), on: members)
       .map(CertificateChain.init)
   }
 }
@@ -435,14 +435,14 @@ private struct StartDevice: JobStep {
     if job.needsRestart {
       // corosync-qnetd refuses a node whose settings differ from those of another node, so all
       // daemons stop before the first one starts.
-      try context.perform(.service(.device, .stop), on: context.members)
+      try context.perform(ControlService(.device, .stop), on: context.members)
     } else {
       // A daemon that gets no vote may hold certificates that were replaced after its start.
       let silent = try context.silentDevices(on: context.members).map(\.node)
       try context.perform(
-        .service(.device, .stop), on: context.members.filter { silent.contains($0.name) })
+        ControlService(.device, .stop), on: context.members.filter { silent.contains($0.name) })
     }
-    try context.perform(.service(.device, .start), on: context.members)
+    try context.perform(ControlService(.device, .start), on: context.members)
     context.restarted.insert(.device)
     try context.wait { () throws(StepFailure) in try context.silentDevices(on: context.members) }
   }
@@ -450,7 +450,7 @@ private struct StartDevice: JobStep {
   var voterStoppedByUndo: JobUndoCheck.Voter? { .device }
 
   func undo(_ context: JobContext) throws(StepFailure) {
-    try context.perform(.service(.device, .stop), on: context.members)
+    try context.perform(ControlService(.device, .stop), on: context.members)
   }
 }
 
@@ -458,11 +458,11 @@ private struct RemoveOldCertificates: JobStepWithoutUndo {
   let title = "remove the old certificates"
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    try context.outputs(of: .device(.readUnverified), on: context.members).allSatisfy(\.isEmpty)
+    try context.outputs(of: DeviceTask.readUnverified, on: context.members).allSatisfy(\.isEmpty)
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    try context.perform(.device(.keep), on: context.members)
+    try context.perform(DeviceTask.keep, on: context.members)
   }
 }
 
@@ -479,8 +479,8 @@ extension DeviceHost {
 extension [ReachedMachine] {
   /// Stops and disables corosync-qdevice, and removes its certificates; returns the failures.
   package func removeDevice() -> [Objection] {
-    [MachineTask.service(.device, .stop), .service(.device, .disable), .device(.remove)]
-      .flatMap { answers(to: .machine($0)).failures() }
+    [.stop, .disable].flatMap { ask(ControlService(.device, $0)).failures() }
+      + ask(DeviceTask.remove).failures()
   }
 }
 

@@ -127,6 +127,11 @@ struct ChangeReporter: WaitObserver, PlanObserver {
 
   func didEnd(_ step: SeriesStep, succeeded: Bool) { progress.end(step, succeeded: succeeded) }
 
+  func didSettle(_ change: SettledChange) {
+    console.note(change.description)
+    Invocation.settled?.add(change)
+  }
+
   func didRollBack(_ step: SeriesStep) { progress.endRollback(of: step) }
 
   func report(_ event: EditEvent) {

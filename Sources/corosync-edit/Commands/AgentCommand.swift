@@ -20,9 +20,6 @@ struct AgentCommand: ParsableCommand {
   @Flag(help: "Answer as a machine outside the cluster, even if corosync runs here.")
   var machine = false
 
-  @Flag(help: "With --machine: print the facts that doctor needs, and exit.")
-  var health = false
-
   @Option(help: "The directory of the lock and the journal.")
   var stateDir: String?
 
@@ -38,19 +35,18 @@ struct AgentCommand: ParsableCommand {
     guard ifVersion == nil || ifVersion == Self.usableVersion else {
       throw ValidationError("this program has another version")
     }
-    guard version == NodeAgent.protocolVersion else {
-      throw ValidationError(
-        "this corosync-edit speaks protocol \(NodeAgent.protocolVersion), and its caller \(version); "
-          + "build the caller with the release that is installed")
-    }
   }
 
-  func run() {
+  func run() throws {
     Invocation.current.outliveTerminal()
-    let state = stateDir.map { FilePath($0) }
-    if machine, health { return DoctorMachineState.tell() }
-    if machine { return MachineAgent.run(state: state) }
-    NodeAgent.run(state: state) { DaemonMessage.advice(for: $0) }
+    // This is no error of usage, which the script of ssh would answer with a copy of this program.
+    let release = CorosyncEditCommand.configuration.version
+    if let problem = Agent.refuse(callerWith: version, release: release) {
+      throw CommandError(.refused, problem)
+    }
+    Agent.run(isForMachine: machine, state: stateDir.map { FilePath($0) }) {
+      DaemonMessage.advice(for: $0)
+    }
   }
 }
 

@@ -50,5 +50,8 @@ enum Invocation {
   /// ArgumentParser creates the commands, so they can't be given their environment.
   @TaskLocal static var current: any CommandEnvironment = ProcessEnvironment()
 
+  /// The changes of dead programs that this run has ended; nil outside a run.
+  @TaskLocal static var settled: SettledChanges?
+
   static var machine: LocalMachine { current.machine }
 }

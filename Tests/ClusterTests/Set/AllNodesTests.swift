@@ -138,11 +138,11 @@ extension PlainClusterTests {
         .replacing("totem {\n", with: "totem {\n    key: \(key)\n")
       let bytes = Data(file.utf8).base64EncodedString()
       let files = #"{"configuration":"\#(bytes)","command":""}"#
-      let request = #"{"number":1,"task":{"join":{"_0":\#(files)}}}"# + "\n"
+      let request = #"{"number":1,"kind":"PutFiles","request":{"files":\#(files)}}"# + "\n"
       for isThere in [true, false] {
         if !isThere { _ = try lab.run(["rm", "/etc/corosync/corosync.conf"], on: "tres") }
         let agent = try lab.start(
-          LabCluster.program + ["agent", "10", "--machine"], on: "tres", input: Array(request.utf8))
+          LabCluster.program + ["agent", "11", "--machine"], on: "tres", input: Array(request.utf8))
         let answer = try agent.wait(within: .seconds(30))
         let mode = try lab.run(["stat", "-c", "%a", "/etc/corosync/corosync.conf"], on: "tres")
         #expect(mode.lines == [isThere ? "640" : "600"], "\(answer)")

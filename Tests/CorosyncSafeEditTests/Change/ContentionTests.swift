@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncStore
+import FoundationEssentials
 import TestSupport
 import Testing
 
@@ -54,6 +55,19 @@ import Testing
     #expect(try bench.text() == theirs)
   }
 
+  @Test func `a job that begins during the question refuses the change`() throws {
+    let bench = try TwinBench()
+    let folder = JobFolder(in: try bench.store().journal.directory, clock: SystemClock())
+    bench.witness.whenAsked {
+      let record = JobRecord(
+        run: JobRecord.Run(job: "1", node: "dos", process: 1), kind: RestartClusterJob.name,
+        details: Data(), subject: "", command: "corosync-edit restart", machines: [], forced: [])
+      return (try? folder.exclusively(makingFolder: true) { try folder.write(record) }) != nil
+    }
+    #expect { try bench.setToken() } throws: { "\($0)".contains("corosync-edit restart") }
+    #expect(try bench.text() == TwinBench.old)
+  }
+
   @Test func aCandidateIsRefusedWhereOthersWroteMeanwhile() throws {
     let bench = try TwinBench()
     let live = bench.live
@@ -74,7 +88,7 @@ import Testing
 
   /// The program that made the change may hang; a guard only waits for it.
   @Test func aRefusalNamesNodeAndProcessOfTheOpenChange() {
-    func change(_ process: Int32?, isGuarded: Bool) -> NodeOpenChange {
+    func change(_ process: Int32, isGuarded: Bool) -> NodeOpenChange {
       NodeOpenChange(
         entry: "2026-01-02T03:04:05Z-7", secondsForWord: nil, isGuarded: isGuarded, isNew: true,
         isAtRest: false, process: process)
@@ -86,7 +100,7 @@ import Testing
       error.description
         == "dos: change 2026-01-02T03:04:05Z-7 is not finished yet; process 4711 is working on it there: if it hangs, run \"kill -9 4711\" there, or reboot the node if its disk hangs; nothing was written"
     )
-    let unknown = SafeEditError.notSettled([("uno", change(nil, isGuarded: true))])
+    let unknown = SafeEditError.notSettled([("uno", change(11, isGuarded: true))])
     #expect(
       unknown.description
         == "uno: change 2026-01-02T03:04:05Z-7 is not finished yet; to see why: corosync-edit doctor; nothing was written"

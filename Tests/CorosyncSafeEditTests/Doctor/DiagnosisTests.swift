@@ -60,10 +60,8 @@ struct DiagnosisTests {
         file: old.file, keyFile: old.keyFile, hasCorosync: true, isRunning: true,
         cluster: .init(name: "demo", node: node, version: 7, members: ids), diskFault: nil,
         needsSudo: false)
-      states[node]?.daemon = .init(
-        quorum: .init(
-          isQuorate: ids.count > 1, votes: UInt32(ids.count), expected: 3, needed: 2,
-          waitsForAll: false, device: nil))
+      states[node]?.quorum = .init(
+        isQuorate: ids.count > 1, totalVotes: UInt32(ids.count), expectedVotes: 3, quorum: 2)
     }
 
     /// Returns the report that uno makes.
@@ -250,10 +248,8 @@ struct DiagnosisTests {
     var answers = Answers()
     for node: UInt32 in 1...3 {
       var machine = DoctorTests.state(node, file: file)
-      machine.daemon = .init(
-        quorum: .init(
-          isQuorate: true, votes: 3, expected: 4, needed: 3, waitsForAll: false,
-          device: vote))
+      machine.quorum = .init(
+        isQuorate: true, totalVotes: 3, expectedVotes: 4, quorum: 3, device: .init(rawValue: vote))
       machine.outdatedDeviceSettings = ["host 10.0.0.100 instead of 10.0.0.99"]
       answers.states[node] = machine
     }

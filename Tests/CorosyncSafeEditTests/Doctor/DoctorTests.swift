@@ -35,9 +35,6 @@ struct DoctorTests {
           hasCable: true, mtu: 1500)
       ], names: [name: [address]], refusal: nil, accessFault: nil, process: 4711,
       isStopped: false, folderFaults: [], portHolders: [],
-      daemon: MachineDiagnostics.QuorumOfDaemon(
-        quorum: .init(
-          isQuorate: true, votes: 3, expected: 3, needed: 2, waitsForAll: false, device: nil)),
       hasDeviceCertificates: false, deviceHost: nil, logged: [:], proxmox: nil,
       watch: LinkMeasurement(
         paths: (1...3).filter { $0 != number }.map { .working(from: number, to: $0) }))
@@ -52,14 +49,14 @@ struct DoctorTests {
 
   @Test func aNodeThatIsCutOffDoesNotSpeakForTheCluster() {
     var machine = Self.state(3)
-    machine.daemon = MachineDiagnostics.QuorumOfDaemon(
-      quorum: .init(
-        isQuorate: false, votes: 1, expected: 3, needed: 2, waitsForAll: false, device: nil))
+    machine.quorum = .init(isQuorate: false, totalVotes: 1, expectedVotes: 3, quorum: 2)
     let cause = Self.causes(machine).first { $0.kind == .notQuorate }
     #expect(cause?.cause.message == "this machine's partition has 1 vote of 3, and needs 2")
     #expect(cause?.cause.advice == "get it to rejoin the quorate partition (uno and dos)")
     // The others have quorum, but in another cluster.
+    let quorum = machine.quorum
     machine.report = Self.state(3, cluster: "other").report
+    machine.quorum = quorum
     let stranger = Self.causes(machine).first { $0.kind == .notQuorate }
     #expect(stranger?.cause.advice?.hasPrefix("bring the other nodes back") == true)
   }
@@ -77,7 +74,7 @@ struct DoctorTests {
   /// Changes the facts as if corosync did not run, or as if it ran and gave no answer.
   static func stop(_ machine: inout ExaminedMachine, isSilent: Bool = false) {
     let old = machine.report
-    (machine.daemon, machine.watch) = (nil, nil)
+    machine.watch = nil
     machine.report = MachineState(
       hostName: old.hostName, addresses: old.addresses, unplugged: old.unplugged, path: old.path,
       file: old.file, keyFile: old.keyFile, hasCorosync: true, isRunning: isSilent, cluster: nil,
@@ -148,12 +145,10 @@ struct DoctorTests {
       $0.proxmox = PmxcfsState(isMounted: true, localProcess: nil, file: $0.report.file)
     },
     Case(kind: .waitsForAll) {
-      $0.daemon = MachineDiagnostics.QuorumOfDaemon(
-        quorum: .init(
-          isQuorate: false, votes: 2, expected: 3, needed: 2, waitsForAll: true, device: nil))
+      $0.quorum = .init(isQuorate: false, totalVotes: 2, expectedVotes: 3, quorum: 2)
     },
     Case(kind: .noQuorumProvider, commands: ["corosync-edit restart --if-needed"]) {
-      $0.daemon = MachineDiagnostics.QuorumOfDaemon(quorum: nil)
+      $0.quorum = nil
     },
     Case(kind: .outsideService) { $0.services?["corosync"]?.active = "failed" },
     Case(kind: .changeUnfinished, commands: ["corosync-edit recover"]) {
@@ -259,19 +254,18 @@ struct DoctorTests {
 
   /// Else the device's vote would be missing after the next start of the machine.
   @Test(arguments: [
-    ("cast", Cause.Kind.notAtBoot, "systemctl enable corosync-qdevice"),
-    ("missing", .deviceStopped, "systemctl enable --now corosync-qdevice"),
+    (ClusterState.DeviceVote.cast, Cause.Kind.notAtBoot, "systemctl enable corosync-qdevice"),
+    (.missing, .deviceStopped, "systemctl enable --now corosync-qdevice"),
   ])
-  func aDisabledDeviceIsEnabled(vote: String, kind: Cause.Kind, command: String) {
+  func aDisabledDeviceIsEnabled(vote: ClusterState.DeviceVote, kind: Cause.Kind, command: String) {
     let device = "device {\nmodel: net\nnet {\nhost: 10.0.0.9\nalgorithm: lms\n}\n}\n"
     let file = TwinBench.old.replacing("quorum {\n", with: "quorum {\n\(device)")
     var machine = Self.state(3, file: Data(file.utf8))
     machine.hasDeviceCertificates = true
     machine.services?["corosync-qdevice"] = SystemdUnitState(
       load: "loaded", active: "active", file: "disabled")
-    machine.daemon = MachineDiagnostics.QuorumOfDaemon(
-      quorum: .init(
-        isQuorate: true, votes: 5, expected: 5, needed: 3, waitsForAll: false, device: vote))
+    machine.quorum = .init(
+      isQuorate: true, totalVotes: 5, expectedVotes: 5, quorum: 3, device: vote)
     let causes = Self.causes(machine)
     #expect(causes.map(\.kind) == [kind] && causes[0].commands == [command], "\(causes)")
   }
@@ -283,9 +277,8 @@ struct DoctorTests {
     machine.hasDeviceCertificates = true
     machine.services?["corosync-qdevice"] = .init(
       load: "masked", active: "inactive", file: "masked")
-    machine.daemon = MachineDiagnostics.QuorumOfDaemon(
-      quorum: .init(
-        isQuorate: true, votes: 3, expected: 5, needed: 3, waitsForAll: false, device: "missing"))
+    machine.quorum = .init(
+      isQuorate: true, totalVotes: 3, expectedVotes: 5, quorum: 3, device: .missing)
     #expect(
       Self.causes(machine).flatMap(\.commands) == [
         "systemctl unmask corosync-qdevice", "systemctl start corosync-qdevice",
@@ -299,9 +292,8 @@ struct DoctorTests {
     var machine = Self.state(3, file: Data(file.utf8))
     machine.deviceHost = .accepted
     machine.isDeviceConnected = isConnected
-    machine.daemon = MachineDiagnostics.QuorumOfDaemon(
-      quorum: .init(
-        isQuorate: true, votes: 3, expected: 5, needed: 3, waitsForAll: false, device: "withheld"))
+    machine.quorum = .init(
+      isQuorate: true, totalVotes: 3, expectedVotes: 5, quorum: 3, device: .withheld)
     let causes = Self.causes(machine)
     #expect(causes.map(\.kind) == [.deviceSilent])
     #expect(

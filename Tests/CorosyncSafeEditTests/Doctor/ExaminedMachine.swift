@@ -15,6 +15,17 @@ import FoundationEssentials
     return state
   }
 
+  /// The votes as its corosync counts them.
+  var quorum: ClusterState.QuorumState? {
+    get { report.quorum }
+    set {
+      report.cluster = report.cluster.map {
+        MachineState.CurrentCluster(
+          name: $0.name, node: $0.node, version: $0.version, members: $0.members, quorum: newValue)
+      }
+    }
+  }
+
   subscript<Value>(dynamicMember path: WritableKeyPath<MachineDiagnostics, Value>) -> Value {
     get { diagnostics[keyPath: path] }
     set { diagnostics[keyPath: path] = newValue }
@@ -64,7 +75,7 @@ extension SurveyedMachine {
     var facts = RepairFacts()
     if let version = state.cluster?.version {
       let file = state.configuration ?? Configuration(Document(Array(TwinBench.old.utf8)))
-      facts.running = file.withVersion(version).map { Data($0.document.bytes) }
+      facts.running = file.withVersion(version).map { RunningKeys(file: Data($0.document.bytes)) }
     }
     if let key = state.keyFile, let checksum = key.checksum {
       facts.keys[key.path] = .init(checksum: checksum, isInUse: false)

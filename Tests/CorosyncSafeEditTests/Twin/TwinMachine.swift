@@ -130,4 +130,40 @@ struct TwinMachine: MachineEnvironment {
   }
 
   func faultLog(_ settings: LogSettings) -> @Sendable () -> [String] { { [] } }
+
+  // MARK: Agents, jobs and repairs, which only the simulation runs
+
+  var isRoot: Bool { false }
+  var identity: (host: String, process: Int32) { ("uno", 1) }
+  var daemon: (any ClusterRuntime)? { nil }
+  var daemonFile: String { "/nonexistent/corosync.conf" }
+
+  func report() -> MachineState {
+    MachineState(
+      hostName: identity.host, addresses: addresses.map(\.description), unplugged: [],
+      path: daemonFile, file: nil, keyFile: nil, hasCorosync: false, isRunning: false, cluster: nil,
+      diskFault: nil, needsSudo: false)
+  }
+
+  func examine(logAge: Double) -> MachineState { report() }
+
+  func stateDirectory(at path: FilePath?) throws(StoreError) -> StateDirectory {
+    try StateDirectory(ofThisUserAt: path ?? "/nonexistent")
+  }
+
+  func live(path: String?, state: FilePath?, command: String) throws(StoreError) -> StoreAndDaemon {
+    try StoreAndDaemon(path: path ?? daemonFile, state: state ?? "/nonexistent", command: command)
+  }
+
+  func hasChangedSinceDaemonStart(_ path: String) -> Bool { true }
+  func connectedPeers(in file: Configuration) -> [NodeID] { [] }
+  func hasRoute(to address: IPAddress) -> Bool { true }
+  func changeTime(of path: String) -> Duration? { nil }
+  func randomBytes(_ count: Int) -> [UInt8] { Array(repeating: 1, count: count) }
+  func separationFacts() -> SeparationFacts { SeparationFacts() }
+  func perform(_ task: DeviceTask) throws -> [UInt8] { throw Errno.notSupported }
+  func perform(_ task: PacemakerTask) throws -> [UInt8] { throw Errno.notSupported }
+  func perform(_ task: PmxcfsTask) throws { throw Errno.notSupported }
+  func putPacemakerAside() throws -> String? { throw Errno.notSupported }
+  func restorePacemaker(from folder: String) throws { throw Errno.notSupported }
 }

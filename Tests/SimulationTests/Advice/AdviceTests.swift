@@ -8,8 +8,8 @@ import Testing
   /// One machine is wiped and the other has joined another cluster, so no advice can arrive.
   private static let seedWithoutCluster: UInt64 = 1_000_000_026
 
-  /// The user's own `node remove` is repeated; ``KnownFlawTests`` follows that advice.
-  static let seedOfRepeatedRemoval: UInt64 = 1_000_000_009
+  /// The user's own `node remove` is repeated, and the judge wants a warning about that node.
+  private static let seedOfRepeatedRemoval: UInt64 = 1_000_000_009
 
   /// Even seeds are broken clusters, and odd ones are interrupted changes and jobs.
   ///

@@ -40,6 +40,11 @@ import Testing
     _ = try follow(CommandInOutage(seed: 4_108_325_667))
   }
 
+  /// No member learns that the cut-off node has loaded the file.
+  @Test(.verySlow) func `a cable may fail while the reload is on its way`() throws {
+    _ = try follow(CommandInOutage(seed: 4_486_158_343))
+  }
+
   @Test func `a move to a dead network is rolled back without --force`() throws {
     let trouble = try trouble(.moveLink, Self.deadNewNetwork, afterWrite: 3)
     let world = World(seed: trouble.seed, nodes: 3, content: [], tellsStory: false)

@@ -47,7 +47,7 @@ import Testing
       run: .init(job: "a", node: node, process: 1), kind: type(of: prepared.job).name,
       details: try JSONEncoder().encode(prepared.job), subject: job.subject, command: "test",
       machines: prepared.context.machines, forced: [])
-    try prepared.context.perform(.record(record, replaced: nil), on: record.machines)
+    try prepared.context.perform(RecordJob(record: record), on: record.machines)
   }
 
   @Test func aRunnerThatOnlyOtherDaemonsSeeMayStillBeAtWork() {

@@ -153,7 +153,7 @@ import Testing
         run: .init(job: "a", node: "node1", process: 1), kind: RestartClusterJob.name,
         details: try JSONEncoder().encode(prepared.job), subject: job.subject, command: "test",
         machines: prepared.context.machines, forced: [])
-      try prepared.context.perform(.record(record, replaced: nil), on: record.machines)
+      try prepared.context.perform(RecordJob(record: record), on: record.machines)
     }
     expectObeyed(allowsSteps: false, after: abandon) { program, observer in
       _ = try Self.runner(program, observer).resume(direction)

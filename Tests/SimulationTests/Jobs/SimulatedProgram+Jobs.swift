@@ -38,7 +38,7 @@ extension World.State {
   }
 }
 
-extension SimulatedProgram: JobMachineEnvironment {
+extension SimulatedProgram {
   var identity: (host: String, process: Int32) {
     (world.state.withLock { $0.site?.hostName(of: node) } ?? Site.name(of: node), process)
   }
@@ -65,11 +65,8 @@ extension SimulatedProgram: JobMachineEnvironment {
     return world.state.withLock { world in
       let own = world.nodes[node]
       let path = world.load(own.content)?.keyPath ?? Node.key
-      let cluster = state.map { state in
-        MachineState.CurrentCluster(
-          name: own.corosync.loaded?.name, node: state.localNode.rawValue,
-          version: state.loadedVersion, members: state.joined.map(\.id.rawValue),
-          isQuorate: state.quorum?.isQuorate)
+      let cluster = state.map {
+        MachineState.CurrentCluster(name: own.corosync.loaded?.name, state: $0)
       }
       return MachineState(
         hostName: hostName, addresses: addresses.map(\.description), unplugged: [],

@@ -12,8 +12,6 @@ extension SimulatedProgram {
       return SeparationFacts()
     }
     var facts = pmxcfs.facts
-    // Only an older program leaves the guests out.
-    facts.guests = facts.guests ?? []
     facts.pmxcfs = PmxcfsState(
       isMounted: pmxcfs.mode != .stopped, localProcess: pmxcfs.mode == .forcedLocal ? 815 : nil,
       file: pmxcfs.files.bytes(at: SimulatedPmxcfs.file).map { Data($0) },

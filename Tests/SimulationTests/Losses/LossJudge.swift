@@ -101,7 +101,7 @@ extension World.State {
   /// Notes it if a message asks a node to check a change, or to roll back one that waits.
   mutating func observeRequest(in message: [UInt8]) {
     let beginning = message.prefix(200)
-    if beginning.contains(#"{"check":"#.utf8) { losses.lastCheck = now }
+    if beginning.contains(#""kind":"CheckChange""#.utf8) { losses.lastCheck = now }
     if beginning.contains(#"{"back":"#.utf8) { losses.disturbances += 1 }
   }
 

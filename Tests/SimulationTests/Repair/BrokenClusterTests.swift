@@ -29,9 +29,9 @@ import Testing
   @Test func theExampleHasQuorumAloneAsNodeOne() throws {
     let (state, reports) = suffer(try BrokenCluster.first(after: "exampleStillRuns 2"))
     #expect(state.quoratePartitions == [[0, 2]])
-    let expected = MachineState.CurrentCluster(
-      name: "debian", node: 1, version: nil, members: [1], isQuorate: true, halfConnected: [])
-    #expect(reports[1].cluster == expected)
+    let example = try #require(reports[1].cluster)
+    #expect(example.name == "debian" && example.node == 1 && example.version == nil)
+    #expect(example.members == [1] && example.isQuorate == true)
   }
 
   @Test(arguments: [false, true])
@@ -88,7 +88,7 @@ import Testing
   @Test func theWitnessSeesAKeySentToAStranger() throws {
     var state = suffer(try BrokenCluster.first(after: "movedToOtherCluster 2")).state
     state.watchStrangers()
-    let task = MachineTask.putKey(Data(BrokenCluster.rightKey), path: Node.key.string)
+    let task = PutKey(key: Data(BrokenCluster.rightKey), path: Node.key.string)
     for node in 0..<3 { state.observe(Array(try JSONEncoder().encode(task)), sentTo: node) }
     #expect(state.site?.witness.leaks == [1])
   }

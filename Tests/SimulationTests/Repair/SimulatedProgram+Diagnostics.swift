@@ -52,7 +52,6 @@ extension World.State {
       return diagnostics
     }
 
-    diagnostics.daemon = .init(quorum: quorumReport(of: node))
     diagnostics.deviceHost = site.isDeviceHostDown ? .refused : .accepted
     if site.isDeviceHostGone { diagnostics.deviceHost = ReachabilityProbe.Answer.none }
     var paths: [PathSample] = []
@@ -93,15 +92,6 @@ extension World.State {
         name: "eth\(number)",
         addresses: nic.addresses.map { .init(text: $0.description, prefixLength: 24) },
         isUp: nic.isUp, hasCable: nic.hasCable && nic.isUp, mtu: 1500)
-    }
-  }
-
-  private func quorumReport(of node: Int) -> MachineDiagnostics.Quorum? {
-    let device = deviceVote(for: node)
-    return clusterState(seenBy: node).quorum.map { quorum in
-      MachineDiagnostics.Quorum(
-        isQuorate: quorum.isQuorate, votes: quorum.totalVotes, expected: quorum.expectedVotes,
-        needed: quorum.quorum, waitsForAll: waitsForAll(node), device: device.rawValue)
     }
   }
 

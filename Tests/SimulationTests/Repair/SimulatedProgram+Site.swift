@@ -55,7 +55,9 @@ extension SimulatedProgram {
         unplugged: (unplugged ?? []).map(\.description), path: Node.file.string,
         file: own.files.bytes(at: Node.file).map { Data($0) }, keyFile: world.keyReport(of: own),
         hasCorosync: true, isRunning: own.corosync.isRunning,
-        cluster: state.map { MachineState.CurrentCluster($0, named: own.corosync.loaded?.name) },
+        cluster: state.map {
+          MachineState.CurrentCluster(name: own.corosync.loaded?.name, state: $0)
+        },
         diskFault: own.diskFault.map { "/etc/corosync: \($0)" }, needsSudo: false, job: job,
         pacemaker: world.pacemakerFacts(on: node),
         daemonStart: own.corosync.isRunning ? "\(own.corosync.start)" : nil)
@@ -75,15 +77,5 @@ extension World.State {
     return named.map {
       KeyFileReport(path: $0, checksum: nil, size: 0, permissions: 0, fault: fault)
     }
-  }
-}
-
-extension MachineState.CurrentCluster {
-  fileprivate init(_ state: ClusterState, named name: String?) {
-    let halfConnected = Set(state.links.filter { !$0.isConnected }.map(\.peer.rawValue))
-    self.init(
-      name: name, node: state.localNode.rawValue, version: state.loadedVersion,
-      members: state.joined.map(\.id.rawValue), isQuorate: state.quorum?.isQuorate,
-      halfConnected: halfConnected.sorted())
   }
 }

@@ -41,6 +41,12 @@ public struct BrokenCluster: Sendable, Equatable {
 
     /// True if only corosync's ports are closed.
     public let passesPings: Bool
+
+    public init(source: Int, target: Int, passesPings: Bool) {
+      self.source = source
+      self.target = target
+      self.passesPings = passesPings
+    }
   }
 
   public enum Service: String, Sendable { case corosync, pacemaker }
@@ -193,13 +199,13 @@ public struct BrokenCluster: Sendable, Equatable {
   /// True if Pacemaker has `no-quorum-policy=freeze`, so that resources run on without quorum.
   public private(set) var freezesResources = false
 
-  public internal(set) var filters: [Filter] = []
+  public var filters: [Filter] = []
 
   /// True if `chmod` has changed the ctime of all key files.
   public internal(set) var areKeysTouched = false
   public internal(set) var isDeviceHostDown = false
 
-  public internal(set) var machines: [Machine]
+  public var machines: [Machine]
   public internal(set) var addresses = Addresses.old
 
   /// The content of `/etc/pve/corosync.conf`; nil on a plain cluster.
@@ -241,6 +247,17 @@ public struct BrokenCluster: Sendable, Equatable {
       removed.isRemoved = true
       machines.append(removed)
     }
+  }
+
+  /// Creates a healthy plain cluster for `adjust` to break; the seed chooses only where the user works.
+  public init(nodes: Int, links: Int = 1, seed: UInt64, _ adjust: (inout Self) -> Void) {
+    self.seed = seed
+    variety = .unfriendly
+    (isOnPmxcfs, hasPacemaker, hasDevice, hasTwoNode) = (false, false, false, nodes == 2)
+    linkCount = links
+    machines = Array(
+      repeating: Machine(links: Array(repeating: .working, count: links)), count: nodes)
+    adjust(&self)
   }
 
   /// The same cluster, but its dead machine is only unplugged, so that corosync still runs there.

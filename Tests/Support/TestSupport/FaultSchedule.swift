@@ -9,7 +9,11 @@ public import Testing
 public struct FaultSchedule: Sendable, CustomTestStringConvertible {
   /// A request of the protocol between the nodes, by its name there.
   public enum Request: String, Sendable {
-    case stage, place, prove, stand, close
+    case stage = "StageChange"
+    case place = "PlaceChange"
+    case prove = "VerifyLoad"
+    case stand = "CommitChange"
+    case close = "CloseChange"
   }
 
   /// Something that happens to the program of the user, or to the second node.
@@ -42,10 +46,10 @@ public struct FaultSchedule: Sendable, CustomTestStringConvertible {
   public let request: Request
   public let end: End
 
-  public var testDescription: String { "\(fault.rawValue) before \(request.rawValue)" }
+  public var testDescription: String { "\(fault.rawValue) before \(request)" }
 
   /// The bytes by which the request is recognized in a message.
-  public var mark: String { "\"task\":{\"\(request.rawValue)\"" }
+  public var mark: String { "\"kind\":\"\(request.rawValue)\"" }
 
   private init(_ fault: Fault, before request: Request, _ told: Told, _ content: Content) {
     (self.fault, self.request, end) = (fault, request, End(told, content))

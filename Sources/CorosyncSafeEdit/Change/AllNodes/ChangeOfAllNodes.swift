@@ -34,7 +34,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   private var losses: LossWatch
 
   /// The nodes that have reported that they have written the rollback content.
-  private var nodesWithRollbackFile: [UInt32]?
+  private var nodesWithRollbackFile: [UInt32] = []
 
   /// The reason why the user has stopped the verification of the new content; nil if it was not
   /// stopped.
@@ -49,7 +49,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
 
   private var rollbackVersion: UInt64 { version + 1 }
   private var loadLimit: Duration { localNode.timeLimit + .seconds(10) }
-  private var reloadRequest: NodeTask { .reload(written: nodesWithRollbackFile) }
+  private var reloadRequest: ReloadMembers { ReloadMembers(written: nodesWithRollbackFile) }
   private var sharedFile: SharedFileWrite { SharedFileWrite(store: store, id: id) }
 
   /// Tells all nodes to write the new content of a change that they have recorded.
@@ -67,7 +67,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     self.reach = reach
     self.observer = observer
     losses = LossWatch(since: edit.state)
-    writeFailures = refusals(of: .place)
+    writeFailures = refusals(of: PlaceChange())
   }
 
   mutating func loadAndVerify() -> [String] {
@@ -92,7 +92,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
 
   /// Leaves the change to the guards, which roll it back unless the user confirms it in time.
   private mutating func awaitConfirmation(within seconds: Int) -> EditOutcome {
-    let reasons = refusals(of: .awaitWord(seconds: seconds))
+    let reasons = refusals(of: AwaitConfirmation(seconds: seconds))
     guard reasons.isEmpty else { return rollBack(for: reasons) }
     var outcome = outcome(.unconfirmed(seconds: seconds), version)
     let includesAllNodes = edit.candidate.nodeIDs.isSubset(of: group.map(\.node))
@@ -103,7 +103,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
 
   /// Makes all nodes record the change as final, and closes it.
   private mutating func commit() -> EditOutcome {
-    let reasons = refusals(of: .stand)
+    let reasons = refusals(of: CommitChange())
     // Some nodes may already have recorded the change as final, so the guards must complete it.
     guard reasons.isEmpty else {
       let state = files.lines
@@ -139,26 +139,27 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   }
 
   /// Closes the change on all nodes; the guard of a node that does not answer closes it there.
-  private mutating func close() { _ = refusals(in: group.ask(.close, within: Self.stepLimit)) }
+  private mutating func close() {
+    _ = refusals(in: group.ask(CloseChange(), within: Self.stepLimit))
+  }
 
   /// Sends a request to all nodes; returns the reasons of those that did not carry it out.
-  private mutating func refusals(of task: NodeTask) -> [String] {
-    lines(for: refusals(in: group.ask(task, within: Self.stepLimit)), in: edit.candidate)
+  private mutating func refusals<Request: NodeRequest>(of request: Request) -> [String]
+  where Request.Reply == Done {
+    lines(for: refusals(in: group.ask(request, within: Self.stepLimit)), in: edit.candidate)
   }
 
   /// Returns the reasons of nodes that did not carry out a request; empty if all did.
   ///
   /// The warnings of the other nodes are added to `warnings`.
   private mutating func refusals(
-    in answers: [(node: NodeConnection, answer: NodeAnswer)]
+    in answers: [NodeConnection].Answers<Done>
   ) -> [ReportedProblem] {
     var reasons: [ReportedProblem] = []
     for (node, answer) in answers {
       switch answer {
-      case .done(let new): warnings += new.map { node.reporting(LoadProblem($0)) }
-      case .busy: reasons.append(node.reporting(LoadProblem(NodeAnswer.busyMessage)))
-      default:
-        reasons.append(node.reporting(LoadProblem(answer.refusal ?? NodeAnswer.makesNoSense)))
+      case .success(let done): warnings += done.warnings.map { node.reporting(LoadProblem($0)) }
+      case .failure(let refusal): reasons.append(node.reporting(LoadProblem(refusal.description)))
       }
     }
     return reasons
@@ -282,14 +283,14 @@ extension ChangeOfAllNodes {
     if isInterrupted(loading: content) { return Load() }
     var result = Load()
     for (node, answer) in answers {
-      guard case .proof(let report) = answer else {
-        result.reasons += refusals(in: [(node, answer)])
-        continue
+      if let refusal = answer.refusal {
+        result.reasons.append(node.reporting(LoadProblem(refusal)))
       }
+      guard let report = answer.reply else { continue }
       result.reasons += report.failures.map(node.reporting)
       result.warnings += report.warnings.map(node.reporting)
       if report.needsReload { result.needsReload = true }
-      if report.isQuorate == false || report.hasLackedQuorum == true {
+      if report.hasLackedQuorum {
         losses.noteLackOfQuorum(on: node.node)
       }
     }
@@ -298,7 +299,7 @@ extension ChangeOfAllNodes {
 
   /// Returns the nodes' answers, and meanwhile tells the observer what they are waiting for.
   private mutating func awaitVerification(of content: Content)
-    -> [(node: NodeConnection, answer: NodeAnswer)]
+    -> [NodeConnection].Answers<VerifyLoad.Reply>
   {
     let expectedVersion = content == .new ? version : rollbackVersion
     observer.report(.proving(version: expectedVersion))
@@ -308,7 +309,7 @@ extension ChangeOfAllNodes {
       of: content == .new ? edit.candidate : edit.live, version: expectedVersion,
       before: edit.state, on: cluster, from: start, telling: observer)
     // The closure is called while a node's answer is awaited; returning true ends the wait.
-    let request = NodeTask.prove(acceptsDeadLinks: reasonsToKeep.isEmpty ? nil : true)
+    let request = VerifyLoad(acceptsDeadLinks: !reasonsToKeep.isEmpty)
     return group.ask(request, within: loadLimit) { node in
       watch?.update(at: clock.uptime(), awaiting: node)
       if !hasReportedWait, clock.uptime() - start > .seconds(3) {
@@ -353,7 +354,7 @@ extension ChangeOfAllNodes {
       return outcome(.rolledBack(reasons: reasons), edit.live.configVersion)
     }
 
-    let answers = group.ask(.goBack(isPlaced: true), within: Self.stepLimit)
+    let answers = group.ask(WriteRollback(), within: Self.stepLimit)
     let writeRefusals = refusals(in: answers)
     let disconnected = group.filter(\.isBroken).map(\.node)
     let restored = answers.filter(\.answer.isDone).map(\.node)
@@ -455,15 +456,15 @@ extension ChangeOfAllNodes {
 
   /// Restores the exact old content; returns false unless all nodes have it and run it.
   private mutating func tryRestoringExactContent() -> Bool {
-    let reasons = refusals(of: .goBack(isPlaced: false))
+    let reasons = refusals(of: RestoreExactContent())
     guard reasons.isEmpty, let state = try? cluster?.state(within: .seconds(5)) else {
       return false
     }
     let oldVersion = edit.live.configVersion ?? 0
     let runningOld = state.joined.filter { $0.configVersion == oldVersion }.map(\.id)
     guard Set(group.map(\.node)).isSubset(of: runningOld) else { return false }
-    return group.ask(.read, within: Self.stepLimit).allSatisfy { _, answer in
-      guard let file = answer.view?.file else { return false }
+    return group.readFiles(within: Self.stepLimit).allSatisfy { _, answer in
+      guard let file = answer.reply?.file else { return false }
       return file.elementsEqual(edit.snapshot.bytes)
     }
   }
@@ -509,7 +510,7 @@ extension ChangeOfAllNodes {
     guard let (harm, nodes) = hold() else { return nil }
     // The guards write the shared file if this fails.
     _ = sharedFile.failure(ofWriting: .new)
-    let request = NodeTask.awaitWord(seconds: RollbackHold.lead, holdReasons: harm)
+    let request = AwaitConfirmation(seconds: RollbackHold.lead, holdReasons: harm)
     // A node refuses if the rollback has begun. One that is not reached is left to its guard.
     let answers = nodes.ask(request, within: Self.stepLimit)
     guard answers.allSatisfy({ $0.answer.isDone || $0.node.isBroken }) else { return nil }

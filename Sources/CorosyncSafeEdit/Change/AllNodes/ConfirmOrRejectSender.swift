@@ -170,10 +170,8 @@ extension [NodeConnection] {
   func refusals(
     of decision: UserDecision, about entry: String
   ) -> [(node: NodeConnection, reason: String)] {
-    ask(.word(decision, entry: entry), within: .seconds(20)).compactMap { node, answer in
-      if answer.isDone { return nil }
-      return (node, answer.refusal ?? "it does not respond")
-    }
+    ask(PassDecision(decision: decision, entry: entry), within: .seconds(20))
+      .compactMap { node, answer in answer.refusal.map { (node, $0) } }
   }
 }
 

@@ -26,17 +26,17 @@ struct FilesAfterFailure {
     reach: NodeReach?
   ) -> FilesAfterFailure {
     let journal = localNode.store.journal
-    let answers = group.ask(.settle, within: .seconds(5))
-    let lost = Set(answers.filter { $0.answer.view == nil }.map(\.node.node))
-    var again: [(node: NodeConnection, answer: NodeAnswer)] = []
+    let answers = group.ask(Settle(), within: .seconds(5))
+    let lost = Set(answers.filter { $0.answer.reply == nil }.map(\.node.node))
+    var again: [NodeConnection].Answers<NodeFileAndOpenChanges> = []
     if !lost.isEmpty, let reach, let local = edit.state?.localNode {
       let nodes = edit.live.nodes(in: lost)
       again = reach.connect(to: nodes, from: local, state: journal.directory.path).group
-        .ask(.settle, within: .seconds(15))
+        .ask(Settle(), within: .seconds(15))
     }
     let reports = answers.map { node, answer in
       let second = again.first { $0.node.node == node.node }?.answer
-      return Report(node: node, view: answer.view ?? second?.view, isLost: answer.view == nil)
+      return Report(node: node, view: answer.reply ?? second?.reply, isLost: answer.reply == nil)
     }
     let state = try? localNode.cluster?.state(within: .seconds(5))
     let kinds: [RecordedContent] = [.old, .new, .wayBack]

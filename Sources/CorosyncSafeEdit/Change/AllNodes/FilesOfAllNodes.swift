@@ -2,7 +2,7 @@ import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
 
-/// The files of all members, each of which the ``NodeAgent`` of its node replaces.
+/// The files of all members, each of which the ``Agent`` of its node replaces.
 ///
 /// On Proxmox VE these are the nodes' local copies.
 final class FilesOfAllNodes: FilesToChange, UsesEditContext {
@@ -120,7 +120,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   private func checkOnEachNode(_ edit: PreparedEdit) throws(SafeEditError) {
     // These hazards don't apply if all nodes change at the same time and use the same key file.
     let forced = perChange.forced.union(CheckName.harmlessTogether).union([.rollbackNeedsQuorum])
-    let candidate = CandidateForNode(
+    let candidate = CheckChange(
       bytes: Data(edit.bytes), forced: perChange.encoded(forced).sorted(),
       intermediateContents: edit.intermediateContents.map { Data($0) },
       hostNames: ResolvedHostNames(addedBy: edit, options.host?.resolver).addresses,
@@ -130,16 +130,14 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     // `corosync -t` resolves the host names of each content.
     let lookups = ReloadPause.longestHarmless(for: edit.candidate) * max(1, edit.steps.count)
     let limit = Duration.seconds(30 + 5 * edit.steps.count) + lookups
-    for (node, answer) in group.ask(.check(candidate), within: limit) {
-      guard case .objections(let objections, let key) = answer else {
-        throw .nodeRefused(node.label, reason: answer.refusal ?? "it can't check the change now")
-      }
-      keyFiles.insert(key)
+    for (node, answer) in group.ask(candidate, within: limit) {
+      let verdict = try node.require(answer)
+      keyFiles.insert(verdict.keyFile)
       let hasSameKeyAsOthers = keyFiles.count == 1
       guard hasSameKeyAsOthers else {
         throw .nodeRefused(node.label, reason: KeyFileComparer.otherKey)
       }
-      all += objections.map { $0.on(node.label) }
+      all += verdict.objections.map { $0.on(node.label) }
     }
     if !all.isEmpty { throw .objected(all) }
   }
@@ -185,7 +183,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
   ) throws(SafeEditError) -> Bool {
     let limit = ChangeOfAllNodes.stepLimit
     let pinned = namesPinned(from: edit.live, to: edit.candidate, edit.state)
-    let staging = ChangeSentToNodes(
+    let staging = StageChange(
       entry: id.description, bytes: Data(edit.bytes), wayBackVersion: rollbackVersion,
       command: request.command, user: request.user, login: request.login,
       forced: perChange.namesForNodes, proofSeconds: Int(options.proofLimit.components.seconds),
@@ -195,16 +193,15 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       job: role.job, step: role.step, pinnedNames: pinned.isEmpty ? nil : pinned)
     let ordered = group.sorted { $0.node < $1.node }
     for part in [ordered.prefix(1), ordered.dropFirst()] {
-      let answers = Array(part).ask(.stage(staging), within: limit)
+      let answers = Array(part).ask(staging, within: limit)
       guard let (node, answer) = answers.first(where: { !$0.answer.isDone }) else { continue }
       closeRecords()
-      if let reason = answer.refusal { throw .nodeRefused(node.label, reason: reason) }
-      // The node is busy with another change.
-      return false
+      if case .failure(.busy) = answer { return false }
+      try node.require(answer)
     }
     // If this program was stopped meanwhile, a node may have given the change up.
-    let isComplete = group.ask(.read, within: limit).allSatisfy {
-      $0.answer.view?.open?.entry == id.description
+    let isComplete = group.readFiles(within: limit).allSatisfy {
+      $0.answer.reply?.open?.entry == id.description
     }
     if !isComplete { closeRecords() }
     return isComplete
@@ -212,7 +209,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
 
   /// Closes the records of a change that no node has begun.
   private func closeRecords() {
-    _ = group.ask(.goBack(isPlaced: false), within: ChangeOfAllNodes.stepLimit)
-    _ = group.ask(.close, within: ChangeOfAllNodes.stepLimit)
+    _ = group.ask(RestoreExactContent(), within: ChangeOfAllNodes.stepLimit)
+    _ = group.ask(CloseChange(), within: ChangeOfAllNodes.stepLimit)
   }
 }

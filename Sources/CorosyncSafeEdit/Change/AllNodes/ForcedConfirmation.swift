@@ -37,12 +37,12 @@ struct ForcedConfirmation: ReadsLocalNode {
     let group = try connect()
     let id = entry.id.description
     // The offline nodes may have used the version of the rollback, so no later change may.
-    try require(.excuseOfflineNodes(entry: id), of: group)
+    try require(ExcuseOfflineNodes(entry: id), of: group)
     try commit(group)
     _ = group.refusals(of: .told, about: id)
     // Until its guard has ended, a member still follows a node that returns with the rollback file.
     try requireKept(on: group)
-    try require(.excuseOfflineNodes(entry: id, isFinal: true), of: group)
+    try require(ExcuseOfflineNodes(entry: id, isFinal: true), of: group)
   }
 
   private func offlineNodes() throws(SafeEditError) -> String {
@@ -85,9 +85,11 @@ struct ForcedConfirmation: ReadsLocalNode {
     return group
   }
 
-  private func require(_ task: NodeTask, of group: [NodeConnection]) throws(SafeEditError) {
-    for (node, answer) in group.ask(task, within: .seconds(20)) where !answer.isDone {
-      throw refusal(of: node, answer.refusal ?? NodeAnswer.makesNoSense)
+  private func require(_ request: ExcuseOfflineNodes, of group: [NodeConnection])
+    throws(SafeEditError)
+  {
+    for (node, answer) in group.ask(request, within: .seconds(20)) {
+      if let reason = answer.refusal { throw refusal(of: node, reason) }
     }
   }
 
@@ -96,10 +98,10 @@ struct ForcedConfirmation: ReadsLocalNode {
     let new = try rethrowing(store.journal.content(.new, of: entry))
     var lagging: NodeConnection?
     _ = clock.poll(every: .milliseconds(200), within: .seconds(5)) { () -> Bool? in
-      let views = group.ask(.read, within: .seconds(20))
+      let views = group.readFiles(within: .seconds(20))
       lagging =
         views.first { _, answer in
-          guard let view = answer.view else { return true }
+          guard let view = answer.reply else { return true }
           return view.open != nil || !view.file.elementsEqual(new)
         }?.node
       return lagging == nil ? true : nil

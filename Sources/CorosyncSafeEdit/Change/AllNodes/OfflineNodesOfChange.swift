@@ -26,7 +26,7 @@ struct OfflineNodesOfChange {
     guard haveSameFile, awaitSameNodes else { return nil }
     entry = first.entry
     self.nodes = Set(nodes.map { NodeID(rawValue: $0) })
-    isSharedFileDue = open.contains { $0.isSharedFileDue == true }
+    isSharedFileDue = open.contains(where: \.isSharedFileDue)
     isStepOfSeries = views.contains { $0.series != nil }
   }
 
@@ -37,10 +37,7 @@ struct OfflineNodesOfChange {
 
   /// Closes the change on the members that have it open; throws if one can't record why.
   func close(on group: [NodeConnection]) throws(SafeEditError) {
-    for (node, answer) in group.ask(.excuseOfflineNodes(entry: entry), within: .seconds(20))
-    where !answer.isDone {
-      throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.makesNoSense)
-    }
+    _ = try group.replies { _ in ExcuseOfflineNodes(entry: entry) }
     _ = group.refusals(of: .told, about: entry)
   }
 

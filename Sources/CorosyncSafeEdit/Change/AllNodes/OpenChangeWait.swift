@@ -20,6 +20,12 @@ struct OpenChangeWait: ReadsLocalNode {
   /// True to look only once, and to leave open changes as they are.
   let isDryRun: Bool
 
+  /// Throws if the change that waits is refused anyway, so that nothing has to be settled for it.
+  let refuseBeforeSettling: () throws(SafeEditError) -> Void
+
+  /// True if the observer is told what has become of changes that dead programs had left.
+  var tellsResult = true
+
   /// Waits for an interrupted change of all nodes, if this node has a record of one.
   func run() throws(SafeEditError) {
     if try rethrowing(store.openEntries()).contains(where: \.isOfAllNodes) { try runOnAllMembers() }
@@ -40,38 +46,72 @@ struct OpenChangeWait: ReadsLocalNode {
 
   /// Waits until the nodes have completed earlier changes, and returns their files and records.
   func states(of group: [NodeConnection]) throws(SafeEditError) -> [NodeFileAndOpenChanges] {
+    let found = try nodes(in: group.readFiles(within: answerLimit))
+    let needsSettling = found.contains(where: \.view.hasRecordsToSettle)
+    guard needsSettling, !isDryRun else {
+      let views = try comparing(found)
+      guard let open = views.lazy.compactMap(\.open).first else { return views }
+      try refuseIfAwaitingConfirmation(open, views)
+      if let offline = OfflineNodesOfChange(views) { try refuseUnlessForced(offline) }
+      return views
+    }
+    let unattended = unattendedChanges(on: group)
+    if !unattended.isEmpty { try refuseBeforeSettling() }
+    let settled = try settle(group)
+    for (node, change) in unattended where tellsResult {
+      let isKept = settled.contains { $0.node === node && $0.view.lastKeptChange == change.entry }
+      observer.ofPlans?.didSettle(
+        SettledChange(
+          name: change.name, node: node.target == nil ? nil : node.label, isKept: isKept))
+    }
+    return try comparing(settled)
+  }
+
+  private typealias NodeViews = [(node: NodeConnection, view: NodeFileAndOpenChanges)]
+
+  private var answerLimit: Duration { limit + .seconds(10) }
+
+  /// Returns each change on which no program is working, with the first node that has it.
+  private func unattendedChanges(on group: [NodeConnection])
+    -> [(node: NodeConnection, change: UnattendedEntry)]
+  {
+    group.ask(Read(.unattendedChange), within: answerLimit).compactMap { node, answer in
+      guard case .success(let change?) = answer[\.unattendedChange] else { return nil }
+      return (node, change)
+    }.uniqued(on: \.change.entry)
+  }
+
+  /// Lets the nodes end their open changes, and waits until none is left.
+  private func settle(_ group: [NodeConnection]) throws(SafeEditError) -> NodeViews {
     let deadline = clock.uptime() + limit
     var hasReportedWait = false
     // The uptime since which only offline nodes have kept the change open; nil while they don't.
     var offlineSince: Duration?
     while true {
-      let views = try look(at: group)
-      guard let open = views.lazy.compactMap(\.open).first else { return views }
+      let found = try nodes(in: group.ask(Settle(), within: answerLimit))
+      let views = found.map(\.view)
+      guard let open = views.lazy.compactMap(\.open).first else { return found }
       try refuseIfAwaitingConfirmation(open, views)
       let offline = OfflineNodesOfChange(views)
-      if isDryRun {
-        if let offline { try refuseUnlessForced(offline) }
-        return views
-      }
 
       if !hasReportedWait { observer.report(.settling(open.entry)) }
       hasReportedWait = true
       if let reason = observer.interruption { throw .interrupted(reason) }
 
-      let nodes = NodesByProgress(group, views)
+      let progress = NodesByProgress(group, views)
       if let offline {
         let since = offlineSince ?? clock.uptime()
         offlineSince = since
-        try closeIfForced(offline, on: nodes.unfinished, after: clock.uptime() - since)
+        try closeIfForced(offline, on: progress.unfinished, after: clock.uptime() - since)
       } else {
         offlineSince = nil
       }
-      guard clock.uptime() < deadline else { throw .notSettled(nodes.openChanges) }
+      guard clock.uptime() < deadline else { throw .notSettled(progress.openChanges) }
 
       if isAtRest(views) {
-        dismissGuards(of: open, on: nodes.unfinished)
+        dismissGuards(of: open, on: progress.unfinished)
       } else {
-        spreadRollback(of: open, to: nodes.finished)
+        spreadRollback(of: open, to: progress.finished)
         cluster?.rest(for: .milliseconds(200))
       }
     }
@@ -156,17 +196,15 @@ struct OpenChangeWait: ReadsLocalNode {
     return haveSameFile && areGuardsIdle
   }
 
-  /// Returns the files and records of the nodes; throws if their files or key files prevent a
-  /// change.
-  private func look(at group: [NodeConnection]) throws(SafeEditError) -> [NodeFileAndOpenChanges] {
-    var views: [(node: NodeConnection, view: NodeFileAndOpenChanges)] = []
-    let answerLimit = limit + .seconds(10)
-    for (node, answer) in group.ask(isDryRun ? .read : .settle, within: answerLimit) {
-      guard case .view(let view) = answer else {
-        throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.busyMessage)
-      }
-      views.append((node, view))
-    }
+  /// Returns the nodes with their files and records; throws if one has refused to tell them.
+  private func nodes(in answers: [NodeConnection].Answers<NodeFileAndOpenChanges>)
+    throws(SafeEditError) -> NodeViews
+  {
+    try answers.map { node, answer throws(SafeEditError) in (node, try node.require(answer)) }
+  }
+
+  /// Returns the files and records; throws if the files or key files prevent a change.
+  private func comparing(_ views: NodeViews) throws(SafeEditError) -> [NodeFileAndOpenChanges] {
     // During an open change, the nodes are still making their files equal.
     let hasOpenChange = views.contains { $0.view.open != nil }
     if !hasOpenChange { try refuseDifferences(among: views) }
@@ -175,7 +213,7 @@ struct OpenChangeWait: ReadsLocalNode {
 
   /// Throws if a node has another file or key file than the first one, which is this node.
   private func refuseDifferences(
-    among views: [(node: NodeConnection, view: NodeFileAndOpenChanges)]
+    among views: NodeViews
   ) throws(SafeEditError) {
     guard let own = views.first?.view else { return }
     let withOtherFile = views.dropFirst().filter { $0.view.file != own.file }
@@ -209,7 +247,7 @@ struct OpenChangeWait: ReadsLocalNode {
   ///
   /// It would otherwise get this cluster's file, which may contain the key.
   private func refuseStrangers(
-    among views: [(node: NodeConnection, view: NodeFileAndOpenChanges)]
+    among views: NodeViews
   ) throws(SafeEditError) {
     let live = try liveConfiguration()
     let identity = members.identities()
@@ -242,10 +280,11 @@ extension SafeEditError {
         reason: "change \(first.change.entry) is not finished yet; to see why: "
           + "\(here: "corosync-edit doctor")")
     }
-    let process = first.change.process.map {
-      "; process \($0) is working on it there: if it hangs, \(ChangeOfAllNodes.wayToEnd($0))"
-    }
+    let process = first.change.process
     return .nodeRefused(
-      first.node, reason: "change \(first.change.entry) is not finished yet\(process ?? "")")
+      first.node,
+      reason:
+        "change \(first.change.entry) is not finished yet; process \(process) is working on it "
+        + "there: if it hangs, \(ChangeOfAllNodes.wayToEnd(process))")
   }
 }

@@ -42,20 +42,22 @@ struct OtherMemberReader: ReadsLocalNode {
       return ([], [])
     }
     let own = try liveConfiguration()
-    let views = group.ask(.read, within: .seconds(30))
-    let sights = seesCluster ? group.ask(.verify, within: .seconds(30)).map(\.answer) : []
+    let request = seesCluster ? Read(.files, .comparison) : Read(.files)
+    let answers = group.ask(request)
     reach?.keep(group)
 
     var nodes: [OtherNode] = []
     var unusable: [UnreachableNode] = []
-    for (index, (node, answer)) in views.enumerated() {
-      guard let view = answer.view else {
-        let reason = answer.refusal ?? NodeAnswer.busyMessage
+    for (node, answer) in answers {
+      if let reason = answer[\.files].refusal {
         unusable.append(
           UnreachableNode(label: node.label, reason: reason, advice: nil, isReached: true))
-        continue
       }
-      let sight = seesCluster ? sight(in: sights[index], of: view, comparedTo: own) : nil
+      guard let state = answer.reply, let view = state.files.value else { continue }
+      var sight = state.comparison.value
+      if let host = localNode.host, view.keyFile != host.keyDigest(of: own) {
+        sight?.messages.append(KeyFileComparer.otherKey)
+      }
       nodes.append(
         OtherNode(
           id: node.node, label: node.label, file: Array(view.file),
@@ -63,17 +65,6 @@ struct OtherMemberReader: ReadsLocalNode {
           hasOpenChange: view.open != nil, assignedAddresses: view.assignedAddresses))
     }
     return (nodes, missing + unusable)
-  }
-
-  /// Returns the cluster as a node sees it, with a message if its key file is not this node's.
-  private func sight(
-    in answer: NodeAnswer, of view: NodeFileAndOpenChanges, comparedTo own: Configuration
-  ) -> NodeSight? {
-    guard case .sight(var sight) = answer else { return nil }
-    if let host = localNode.host, view.keyFile != host.keyDigest(of: own) {
-      sight.messages.append(KeyFileComparer.otherKey)
-    }
-    return sight
   }
 
   /// Returns the members whose files a change replaces; empty if it changes only this node's file.
@@ -131,7 +122,7 @@ struct OtherMemberReader: ReadsLocalNode {
     return try connect(to: own, from: state.localNode, by: reach)
   }
 
-  /// Starts the agents of nodes; throws if there is no program for them.
+  /// Starts the agents of nodes; throws if there is no program for them, or one has another protocol.
   func connect(
     to nodes: [Node], from local: NodeID, by reach: NodeReach
   ) throws(SafeEditError) -> (group: [NodeConnection], unreachable: [UnreachableNode]) {
@@ -141,8 +132,13 @@ struct OtherMemberReader: ReadsLocalNode {
         instead: "install it on this node, in /usr/bin or in a directory in PATH")
     }
     reach.logins.recallOnce(from: store)
-    return reach.connect(
+    let (group, unreachable) = reach.connect(
       to: pinningUnansweredNames(of: nodes), from: local, state: store.journal.directory.path)
+    // Unlike a lost login, this is no reason to do without the agents, as Proxmox VE could.
+    if let node = unreachable.first(where: \.hasOtherProtocol) {
+      throw .nodeRefused(node.label, reason: node.reason)
+    }
+    return (group, unreachable)
   }
 
   /// Returns the file of the node with this name, nodeid or ssh target, and its key file.
@@ -155,17 +151,9 @@ struct OtherMemberReader: ReadsLocalNode {
     let node = configuration(live.bytes).node(nameOrID: name)
     if let id = node?.id?.value, try clusterState()?.localNode == id { return (live.bytes, nil) }
     let connection = try connection(toMachine: name, node: node, by: reach)
-    func ask(_ task: NodeTask) throws(SafeEditError) -> NodeAnswer {
-      connection.ask(task)
-      let answer = connection.answer(within: .seconds(60))
-      if let reason = answer.refusal { throw .nodeRefused(name, reason: reason) }
-      return answer
-    }
-    guard case .view(let view) = try ask(.read) else {
-      throw .nodeRefused(name, reason: NodeAnswer.makesNoSense)
-    }
-    guard withKey, case .key(let key) = try ask(.sendKey) else { return (Array(view.file), nil) }
-    return (Array(view.file), Array(key))
+    let file = try connection.require(connection.ask(Read(.files))[\.files]).file
+    let key = withKey ? try connection.require(connection.ask(ReadKey())) : nil
+    return (Array(file), key.map { Array($0) })
   }
 
   /// Connects to one machine; `node` is its node in this node's file, or nil if it has none.

@@ -29,7 +29,7 @@ extension EditContext {
       limit: options.lockLimit + options.proofLimit,
       excusesOfflineNodes: perChange.forcedByCaller.contains(.members),
       acceptsDifferentFiles: options.unifiesFiles || plansFromRunningFile,
-      isDryRun: options.isDryRun)
+      isDryRun: options.isDryRun, refuseBeforeSettling: refuseBeforeSettling)
   }
 
   var seriesRecords: SeriesRecordKeeper {

@@ -66,7 +66,7 @@ extension PerChangeOptions {
       acceptsDeadLinks: names.contains(Self.deadLinks))
   }
 
-  /// These options as ``ChangeSentToNodes`` sends them.
+  /// These options as ``StageChange`` sends them.
   var namesForNodes: [String] {
     var names = encoded(forced).subtracting([Self.deadLinks])
     if acceptsDeadLinks { names.insert(Self.deadLinks) }

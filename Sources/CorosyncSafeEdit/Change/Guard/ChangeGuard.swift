@@ -256,12 +256,13 @@ extension ChangeGuard {
       }
       return end(.new)
     case .rolledBack where rule.file == .new && hold.isSafe(in: state): writeRollback()
+    case .committed where rule.file == .new: try? held.advance(to: .stands)
     case .waiting(let seconds) where rule.file == .new:
       // Without the tolerance, two nodes would push each other's deadline by the time of the answer.
       let tolerance = 5
       let isLater = seconds > (entry.secondsToConfirm(at: clock.now()) ?? 0) + tolerance
       if isLater { try? held.set(deadline: clock.now().adding(seconds: seconds)) }
-    case .rolledBack, .waiting, nil: break
+    case .rolledBack, .committed, .waiting, nil: break
     }
     return nil
   }

@@ -11,6 +11,8 @@ final class MissedDecisionInquiry: ReadsLocalNode {
   enum Answer: Equatable {
     case rolledBack
     case confirmedByForce
+    /// Another node has recorded the confirmed change as final.
+    case committed
     /// The change waits for this many more seconds on the other nodes.
     case waiting(seconds: Int)
   }
@@ -93,14 +95,15 @@ final class MissedDecisionInquiry: ReadsLocalNode {
     let reached = reach.connect(
       to: new.nodes(in: others.subtracting([state.localNode])), from: state.localNode,
       state: store.journal.directory.path)
-    let views = reached.group.ask(.read, within: .seconds(5))
-      .compactMap(\.answer.view)
+    let views = reached.group.readFiles(within: .seconds(5))
+      .compactMap(\.answer.reply)
 
     let id = entry.id.description
     if views.contains(where: { $0.confirmedByForce == id }) { return .confirmedByForce }
     if views.contains(where: { $0.file.elementsEqual(rollback) }) { return .rolledBack }
-    let secondsLeft = views.compactMap(\.open).filter { $0.entry == id }.compactMap(
-      \.secondsForWord)
+    let open = views.compactMap(\.open).filter { $0.entry == id }
+    if entry.stage == .confirmed, open.contains(where: \.isCommitted) { return .committed }
+    let secondsLeft = open.compactMap(\.secondsForWord)
     guard let seconds = secondsLeft.max(), seconds > 0 else { return nil }
     return .waiting(seconds: seconds)
   }

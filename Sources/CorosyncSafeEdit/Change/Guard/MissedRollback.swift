@@ -32,8 +32,8 @@ struct MissedRollback: ReadsLocalNode {
     let nodes = others.map { reach.destination(of: $0) }
     let group = reach.connect(to: nodes, from: nil, state: store.journal.directory.path)
       .compactMap { try? $0.get() }
-    return group.ask(.read, within: .seconds(5)).contains {
-      $0.answer.view?.file.elementsEqual(rollback) == true
+    return group.readFiles(within: .seconds(5)).contains {
+      $0.answer.reply?.file.elementsEqual(rollback) == true
     }
   }
 

@@ -45,8 +45,8 @@ struct UnheardRollbackSearch: ReadsLocalNode {
     let missing = new.nodes(in: entry.nodes.subtracting(state.joinedIDs))
     let reached = reach.connect(
       to: missing, from: state.localNode, state: store.journal.directory.path)
-    return reached.group.ask(.settle, within: .seconds(5)).contains {
-      $0.answer.view?.file.elementsEqual(rollback) == true
+    return reached.group.ask(Settle(), within: .seconds(5)).contains {
+      $0.answer.reply?.file.elementsEqual(rollback) == true
     }
   }
 }

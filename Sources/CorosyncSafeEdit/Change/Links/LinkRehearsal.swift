@@ -33,13 +33,13 @@ struct LinkRehearsal {
       let suspects = boundAtBothEnds.filter { isSuspect($0, in: results) }
       results.paths.merge(try measure(suspects, on: nodes)) { _, later in later }
     } catch {
-      _ = nodes.ask(.rehearsal(.close), within: ChangeOfAllNodes.stepLimit)
+      _ = nodes.ask(CloseSockets(), within: ChangeOfAllNodes.stepLimit)
       throw error
     }
 
     // If a node has closed its sockets early, the lack of answers on its paths proves nothing.
     // Each node answers the request to close with whether its sockets were still open.
-    let wereOpen = try nodes.values(Bool.self) { _ in .rehearsal(.close) }
+    let wereOpen = try nodes.replies { _ in CloseSockets() }
     for path in testable {
       let wereBothEndsOpen = [path.from, path.to].allSatisfy { wereOpen[$0] == true }
       if !wereBothEndsOpen { results.paths[path.udp] = nil }
@@ -60,13 +60,13 @@ struct LinkRehearsal {
     let ordered = nodes.sorted { $0.node < $1.node }
     var bindings: [UDPPath.End: RehearsalSockets.Binding] = [:]
     for part in [ordered.prefix(1), ordered.dropFirst()] {
-      let answers = try Array(part).values(type(of: bindings), waiting: Self.lockLimit) { node in
+      let answers = try Array(part).replies(waiting: Self.lockLimit) { node in
         let own = paths.filter { $0.from == node }
         // Packet loss counts only on new addresses, so that a cluster can leave a lossy network.
         let request = RehearsalSockets.Request(
           token: token, paths: own.map(\.udp), packetSize: packetSize,
           countedPaths: Set(own.filter(\.hasNewAddresses).map(\.udp)))
-        return .rehearsal(.bind(request))
+        return BindSockets(request: request)
       }
       for answer in answers.values { bindings.merge(answer) { first, _ in first } }
       // If the first node has bound nothing, as when it is busy, the others are not asked.
@@ -79,8 +79,8 @@ struct LinkRehearsal {
     throws(SafeEditError) -> [UDPPath: RehearsedPath.Result]
   {
     if paths.isEmpty { return [:] }
-    let answers = try nodes.values([UDPPath: RehearsedPath.Result].self) { node in
-      .rehearsal(.measure(paths.filter { $0.from == node }.map(\.udp).uniqued()))
+    let answers = try nodes.replies { node in
+      MeasurePaths(paths: paths.filter { $0.from == node }.map(\.udp).uniqued())
     }
     return Dictionary(keepingFirst: answers.values.joined().map { ($0.key, $0.value) })
   }
@@ -104,7 +104,7 @@ struct LinkRehearsal {
   private func runningLatencies(on nodes: [NodeConnection]) throws(SafeEditError)
     -> [FaultyPairs.Pair: Double]
   {
-    let answers = try nodes.values([UInt32: Double].self) { _ in .rehearsal(.readRunningLatencies) }
+    let answers = try nodes.replies { _ in ReadLatencies() }
     let latencies = answers.flatMap { node, peers in
       peers.map { peer, latency in (Set([node.rawValue, peer]), latency) }
     }

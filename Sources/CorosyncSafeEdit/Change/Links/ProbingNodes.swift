@@ -23,33 +23,30 @@ enum ProbingNodes {
       return [node: machine.network.endpoints(for: requests(to: node))]
     case .members(let group):
       if addresses == nil { return [:] }
-      return try group.values([LinkEndpoint].self) { .machine(.readEndpoints(requests(to: $0))) }
+      return try group.replies { ReadEndpoints(requests: requests(to: $0)) }
     }
   }
 
   /// Tests whether the far ends of paths answer.
   func probe(_ paths: [NewPath]) throws(SafeEditError) -> [NewNetworkVerdict.Probe] {
     try results(
-      on: paths, here: { machine, ends in machine.probe(ends) }, task: { .probe($0) },
-      read: { if case .probed(let results) = $0 { results } else { nil } })
+      on: paths, here: { machine, ends in machine.probe(ends) }, request: { ProbePaths(paths: $0) })
   }
 
   /// Tests whether paths carry packets of a size.
   func probeMTU(_ paths: [NewPath], size: Int) throws(SafeEditError) -> [KnetMTUCheck.Measurement] {
     try results(
       on: paths, here: { machine, ends in machine.probeMTU(ends, size: size) },
-      task: { .probeMTU($0, size: size) },
-      read: { if case .probedMTU(let results) = $0 { results } else { nil } })
+      request: { ProbeMTU(paths: $0, size: size) })
   }
 
   /// Runs a probe on each node; paths that start at none of them are left out.
   ///
-  /// This node runs the probe with `here`. A member gets a `task`, and `read` finds the results in
-  /// its answer.
-  private func results<Result>(
+  /// This node runs the probe with `here`. A member gets a `request`.
+  private func results<Result, Request: NodeRequest>(
     on paths: [NewPath], here: (any MachineEnvironment, [PathProbe.Ends]) -> [Result],
-    task: ([PathProbe.Ends]) -> NodeTask, read: (NodeAnswer) -> [Result]?
-  ) throws(SafeEditError) -> [(path: NewPath, result: Result)] {
+    request: ([PathProbe.Ends]) -> Request
+  ) throws(SafeEditError) -> [(path: NewPath, result: Result)] where Request.Reply == [Result] {
     let pathsByNode = Dictionary(grouping: paths, by: \.from)
     func ends(of node: NodeID) -> [PathProbe.Ends] { pathsByNode[node, default: []].map(\.ends) }
     func paired(_ results: [Result], of node: NodeID) -> [(path: NewPath, result: Result)] {
@@ -59,7 +56,7 @@ enum ProbingNodes {
     case .thisNode(let node, let machine):
       return paired(here(machine, ends(of: node)), of: node)
     case .members(let group):
-      let results = try group.values(of: { task(ends(of: $0)) }, read: read)
+      let results = try group.replies { request(ends(of: $0)) }
       return group.flatMap { paired(results[$0.node, default: []], of: $0.node) }
     }
   }

@@ -64,7 +64,13 @@ struct FileToClusterComparison: ReadsLocalNode {
     in comparison: RunningProof
   ) -> (messages: [String], missing: [UnreachableNode]) {
     guard store.backend.distributes, let reach = copies.reach else { return ([], []) }
-    let others = comparison.state.joinedIDs.subtracting([comparison.state.localNode])
+    let state = comparison.state
+    let members = comparison.configuration.nodes(in: state.joinedIDs.subtracting([state.localNode]))
+    let unreachable = copies.reader.logIn(members, reach)
+    // A second login on an unreachable node would only double the wait.
+    let others = Set(
+      members.filter { node in !unreachable.contains { $0.label == node.label } }
+        .compactMap(\.id?.value))
     let (faults, missing) = copies.faultsOfOthers(besides: comparison.configuration, of: others)
     // Problems that this node has too were already reported for it.
     let messages = faults.filter { $0.copy == nil || $0.copy != comparison.copy }.map(\.message)
@@ -74,6 +80,6 @@ struct FileToClusterComparison: ReadsLocalNode {
     let keys = self.keys.compare(
       of: reached, for: comparison.configuration, by: reach)
     let otherKeys = keys.differing.map { "\(escaped($0.label)): \(KeyFileComparer.otherKey)" }
-    return (messages + otherKeys, missing + keys.missing)
+    return (messages + otherKeys, unreachable + missing + keys.missing)
   }
 }

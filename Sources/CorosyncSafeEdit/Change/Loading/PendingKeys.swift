@@ -74,6 +74,10 @@ extension Configuration {
   }
 }
 
+struct ReadPendingRestarts: NodeRequest {
+  typealias Reply = PendingRestarts
+}
+
 extension OtherMemberReader {
   /// Asks the other members about their pending restarts; nil for one that does not tell.
   func pendingRestartsOfOthers(in state: ClusterState, of file: Configuration)
@@ -81,13 +85,10 @@ extension OtherMemberReader {
   {
     var answers: [NodeID: PendingRestarts] = [:]
     if let (group, _) = try? connect(in: state, besides: state.localNode) {
-      for (node, answer) in group.ask(.sendPendingRestarts, within: .seconds(15)) {
-        if case .output(let json) = answer {
-          answers[node.node] = try? JSONReader.decode(PendingRestarts.self, from: json)
-        }
+      for (node, answer) in group.ask(ReadPendingRestarts(), within: .seconds(15)) {
+        answers[node.node] = answer.reply
       }
-      // An earlier release ends the connection when it gets this request.
-      if answers.count == group.count { reach?.keep(group) }
+      reach?.keep(group)
     }
     return file.nodes(in: state.joinedIDs.subtracting([state.localNode])).map { node in
       (node.label, node.id.flatMap { answers[$0.value] })

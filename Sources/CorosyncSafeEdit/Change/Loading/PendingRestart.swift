@@ -159,3 +159,8 @@ extension JournalEntry {
   /// The contents that the daemon has run; the file that a repair replaces is not among them.
   fileprivate var contentsInUse: [RecordedContent] { isRepair ? [.new] : [.old, .new] }
 }
+
+/// Returns nil if no key of the machine waits for a restart.
+struct ReadPendingRestart: NodeRequest {
+  typealias Reply = PendingRestart?
+}

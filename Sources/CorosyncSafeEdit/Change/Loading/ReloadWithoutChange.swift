@@ -47,7 +47,7 @@ struct ReloadWithoutChange: UsesEditContext {
     var failed: [String] = []
     if (try? recordOwnSettingsInUse()) == nil { failed.append("this node") }
     if let (group, missing) = try context.members.connect(in: state, besides: state?.localNode) {
-      let answers = group.ask(.recordSettingsInUse, within: .seconds(30))
+      let answers = group.ask(RecordSettingsInUse(), within: .seconds(30))
       failed += answers.filter { !$0.answer.isDone }.map(\.node.label) + missing.map(\.label)
     }
     if failed.isEmpty { return [] }

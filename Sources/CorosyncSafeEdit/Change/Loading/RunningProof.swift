@@ -56,10 +56,8 @@ package struct RunningProof: Sendable {
 extension NodeSight {
   init(_ running: RunningProof) {
     self.init(
-      version: running.state.loadedVersion, isQuorate: running.state.quorum?.isQuorate,
-      members: running.state.joined.map(\.id.rawValue), messages: running.messages,
-      needsRestart: running.needsRestart, hasTwoNode: running.state.quorum?.hasTwoNode,
-      hasDeadLinks: running.verification.failures.contains(where: \.isDeadLink) ? true : nil)
+      cluster: running.state, messages: running.messages, needsRestart: running.needsRestart,
+      hasDeadLinks: running.verification.failures.contains(where: \.isDeadLink))
   }
 }
 

@@ -68,6 +68,8 @@ extension ConfirmedObserver: PlanObserver {
     if !hiding.contains(.step) { base.ofPlans?.didEnd(step, succeeded: succeeded) }
   }
 
+  package func didSettle(_ change: SettledChange) { base.ofPlans?.didSettle(change) }
+
   package func didRollBack(_ step: SeriesStep) {
     if !hiding.contains(.step) { base.ofPlans?.didRollBack(step) }
   }

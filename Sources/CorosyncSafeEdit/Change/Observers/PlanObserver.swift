@@ -11,6 +11,9 @@ package protocol PlanObserver: EditObserver {
 
   /// Called in place of ``didEnd(_:succeeded:)`` if the step has failed, and is rolled back.
   func didRollBack(_ step: SeriesStep)
+
+  /// Called when the change of a dead program has been ended, which no later refusal undoes.
+  func didSettle(_ change: SettledChange)
 }
 
 extension EditObserver {

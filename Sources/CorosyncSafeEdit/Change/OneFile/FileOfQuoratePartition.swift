@@ -83,15 +83,15 @@ struct FileOfQuoratePartition: UsesEditContext {
 
   /// Throws unless each member has the file, and has loaded it.
   private func requireThatAllRunFile() throws(SafeEditError) {
-    let task = MachineTask.repair(.readFacts(RepairFacts.Request()))
-    let facts = try answers(members.values(RepairFacts.self, of: task, in: nil))
+    let request = Read(repairFacts: RepairFacts.Request())
+    let facts = try answers(members.read(\.repairFacts, by: request))
     let allRunFile = zip(members, facts).allSatisfy { member, facts in
       let report = member.report
       guard report.runs(file), let own = report.configuration, let keys = facts.running,
-        let loaded = MachineState.configuration(in: Array(keys), report.readingRelease)
+        let loaded = MachineState.configuration(in: Array(keys.file), report.readingRelease)
       else { return false }
       let running = RunningConfiguration(
-        loaded, isDamaged: facts.isMapDamaged, observed: facts.observed)
+        loaded, isDamaged: keys.isDamaged, observed: keys.observed)
       return running.match(own) == .exact
     }
     if allRunFile { return }

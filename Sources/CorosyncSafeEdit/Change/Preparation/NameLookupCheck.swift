@@ -114,13 +114,14 @@ struct NameLookupCheck: ReadsLocalNode {
     guard let reach else { return members }
 
     let others = pinningUnansweredNames(of: nodes.filter { $0.id?.value != local })
-    let logins = reach.machinesWithoutPassword(at: others.map { reach.destination(of: $0) })
+    let logins = reach.machinesWithoutPassword(
+      at: others.map { reach.destination(of: $0).ofMember })
     var reached: [(node: NodeID, machine: ReachedMachine)] = []
     for case (let node, .success(let machine)) in zip(others, logins) {
       guard let id = node.id?.value, machine.report.cluster?.node == id.rawValue else { continue }
       reached.append((id, machine))
     }
-    let answers = reached.map(\.machine).values(NameLookups.self, of: .lookUp(request), in: nil)
+    let answers = reached.map(\.machine).ask(LookUpNames(request: request))
     for case (let (node, machine), .success(let lookups)) in zip(reached, answers) {
       let place = CommandPlace(name: machine.label, shell: machine.report.shell)
       members.append(MemberLookups(node: node, place: place, lookups: lookups))

@@ -39,6 +39,7 @@ struct ChangeRecovery: UsesEditContext {
       if let seconds = entry.secondsToConfirm(at: clock.now()), seconds > 0 {
         throw .awaitsWord(entry.id.description, secondsLeft: seconds)
       }
+      try context.refuseBeforeSettling()
       // All nodes complete this change together once they are connected.
       if entry.isOfAllNodes, options.reach != nil, let state = try clusterState() {
         let hasOtherMembers = state.joined.count > 1
@@ -57,6 +58,11 @@ struct ChangeRecovery: UsesEditContext {
       let recovery = try ChangeRecovery(context: loadingContext).recover(entry)
       if recovery.result == .inProgress { throw .busy(entry) }
       guard recovery.result.isFinal else { throw .unfinished(entry, recovery) }
+      let isKept = recovery.result == .verified || recovery.result == .completed
+      if entry.change.undoes == nil {
+        observer.ofPlans?.didSettle(
+          SettledChange(name: store.name(ofChange: entry.id), node: nil, isKept: isKept))
+      }
     }
   }
 
@@ -129,6 +135,8 @@ struct ChangeRecovery: UsesEditContext {
     else { return false }
     var wait = context.openChangeWait
     if withoutOfflineNodes { wait.excusesOfflineNodes = true }
+    // The result of the recovery says what has become of the change.
+    wait.tellsResult = false
     _ = try wait.states(of: group)
     return true
   }

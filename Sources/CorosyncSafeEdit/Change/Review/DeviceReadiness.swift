@@ -28,13 +28,13 @@ struct DeviceReadiness {
     let (machines, _) = reach.machines(
       at: change.new.nodes.map { reach.destination(of: $0) }, from: own,
       state: change.store.journal.directory.path)
-    let states = machines.states(MachineState.Request(services: [.device]))
+    let states = machines.states(Read(services: [.device]))
     for case (let machine, .success(let state)) in zip(machines, states) {
       readiness.hasPackage[machine.label] = state[.device].isInstalled
     }
     guard let cluster = change.new.totem.clusterName?.value else { return readiness }
-    let answers = machines.answers(to: .machine(.device(.readCertificates(cluster: cluster))))
-    for case (let machine, .success(.output(let chain))) in zip(machines, answers) {
+    let answers = machines.ask(DeviceTask.readCertificates(cluster: cluster))
+    for case (let machine, .success(let chain)) in zip(machines, answers) {
       readiness.hasCertificates[machine.label] = !chain.isEmpty
     }
     return readiness

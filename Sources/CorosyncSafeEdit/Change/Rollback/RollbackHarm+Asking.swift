@@ -29,13 +29,10 @@ extension [NodeConnection] {
     -> [(node: NodeConnection, harm: RollbackHarm)]
   {
     let start = clock.uptime()
-    let answers = ask(.judgeRollback, within: patience + RollbackHarm.timeToJudge) { _ in
+    let answers = ask(JudgeRollback(), within: patience + RollbackHarm.timeToJudge) { _ in
       clock.uptime() - start > patience
     }
-    return answers.compactMap { node, answer in
-      guard case .rollbackHarm(let harm) = answer else { return nil }
-      return (node, harm)
-    }
+    return answers.compactMap { node, answer in answer.reply.map { (node, $0) } }
   }
 }
 

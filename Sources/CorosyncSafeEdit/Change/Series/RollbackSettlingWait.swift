@@ -42,9 +42,8 @@ struct RollbackSettlingWait: ReadsLocalNode {
     guard let (group, _) = try members.connect(in: state, besides: state?.localNode) else { return }
     let live = try liveConfiguration()
     _ = clock.poll(every: Self.interval, within: live.timeToConnect + live.pauseAfterStep) {
-      let isAnyLinkDown = group.ask(.verify, within: localNode.timeLimit).contains { _, answer in
-        guard case .sight(let sight) = answer else { return false }
-        return sight.hasDeadLinks == true
+      let isAnyLinkDown = group.ask(Read(.comparison), within: localNode.timeLimit).contains {
+        $0.answer[\.comparison].reply?.hasDeadLinks == true
       }
       return isAnyLinkDown ? nil : true
     }

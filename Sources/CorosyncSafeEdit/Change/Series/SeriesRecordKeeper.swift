@@ -124,7 +124,7 @@ struct SeriesRecordKeeper: ReadsLocalNode {
     guard !store.backend.distributes, let state = try? clusterState(),
       let (group, missing) = try? members.connect(in: state, besides: state.localNode)
     else { return [] }
-    let answers = group.ask(.endSeries(series.id.description), within: .seconds(20))
+    let answers = group.ask(EndSeries(id: series.id.description), within: .seconds(20))
     let unreached = answers.filter { !$0.answer.isDone }
     return (unreached.map(\.node.label) + missing.map(\.label)).map { escaped($0) }
   }
@@ -185,11 +185,11 @@ struct SeriesRecordKeeper: ReadsLocalNode {
     if let (group, missing) = try members.connect(in: state, besides: state.localNode),
       missing.isEmpty
     {
-      let views = group.ask(isDryRun ? .read : .settle, within: .seconds(30))
+      let views = group.readFiles(within: .seconds(30))
       members.reach?.keep(group)
-      let holder = views.first { $0.answer.view?.series?.isHeld == true }
+      let holder = views.first { $0.answer.reply?.series?.isHeld == true }
       if let holder { return (node: holder.node.label, isCertain: true) }
-      let haveAllAnswered = views.allSatisfy { $0.answer.view != nil }
+      let haveAllAnswered = views.allSatisfy { $0.answer.reply != nil }
       if haveAllAnswered { return nil }
     }
     // Without an answer of every member, the one that started the series may still be at work.

@@ -231,21 +231,19 @@ extension RunningFileFinder {
       return files
     }
     let views = try planning.openChangeWait.states(of: group)
-    let answers = group.ask(.sendRunningKeys, within: .seconds(30))
+    let answers = group.ask(Read(.runningKeys), within: .seconds(30))
     options.reach?.keep(group)
     guard views.allSatisfy({ $0.open == nil && $0.series == nil }) else { return nil }
     var members: [RunningDaemon] = []
     for ((node, answer), view) in zip(answers, views) {
-      guard case .runningKeys(let keys, let isDamaged, let observed) = answer else {
-        throw .nodeRefused(node.label, reason: answer.refusal ?? NodeAnswer.makesNoSense)
-      }
+      let keys = try node.require(answer[\.runningKeys])
       let version = here.state.joined.first { $0.id == node.node }?.configVersion ?? 0
       let hasOwnFile = view.file.elementsEqual(here.file.document.bytes)
       members.append(
         RunningDaemon(
           id: node.node, label: node.label, version: version,
           keys: RunningConfiguration(
-            configuration(Array(keys)), isDamaged: isDamaged, observed: observed),
+            configuration(Array(keys.file)), isDamaged: keys.isDamaged, observed: keys.observed),
           file: configuration(Array(view.file)),
           hasLoadedFile: here.runsFile && hasOwnFile && here.file.version == version))
     }

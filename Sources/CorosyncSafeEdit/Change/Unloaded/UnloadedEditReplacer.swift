@@ -133,11 +133,9 @@ struct UnloadedEditReplacer: UsesEditContext {
     var hasReplacedAny = false
     for node in group {
       guard let edit = edits[node.node] else { continue }
-      node.ask(
-        .replaceEdit(Data(edit), with: Data(bytes), allowsHardLinks: allowsHardLinks))
-      let answer = node.answer(within: ChangeOfAllNodes.stepLimit)
-      guard answer.isDone else {
-        let reason = answer.refusal ?? NodeAnswer.busyMessage
+      let request = ReplaceEdit(
+        edit: Data(edit), replacement: Data(bytes), allowsHardLinks: allowsHardLinks)
+      if let reason = node.ask(request, within: ChangeOfAllNodes.stepLimit).refusal {
         // An error promises that nothing was written. But a node whose connection broke may have
         // replaced its file.
         let isNothingWritten = !hasReplacedAny && !node.isBroken

@@ -26,7 +26,7 @@ struct PathSample: Codable, Sendable, Hashable {
   /// The average time until corosync's pings are answered, in milliseconds.
   var averageLatency: Double?
 
-  /// The same for only the last seconds; nil unless the average is high, and from earlier releases.
+  /// The same for only the last seconds; nil unless the average is high.
   var recentLatency: Double?
 
   /// The results of this program's pings; nil if it can't send any.

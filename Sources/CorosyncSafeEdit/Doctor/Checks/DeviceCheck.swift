@@ -11,19 +11,19 @@ enum DeviceCheck: MachineCheck {
     if let note = leftover(on: machine) { return .found([note]) }
     guard let device = machine.configuration?.quorum.device, let diagnostics = machine.diagnostics
     else { return .skipped }
-    if let cause = unusableService(for: device, diagnostics) { return .found([cause]) }
-    if diagnostics.lacksCertificates(for: device) {
+    if let cause = unusableService(for: device, diagnostics, machine) { return .found([cause]) }
+    if machine.state.lacksCertificates(for: device) {
       return .problem(
         .deviceStopped, "corosync-qdevice has no certificates, so the device is not voting",
         cure: .setUpDevice(host: device.net.host?.value, on: machine.place))
     }
     // The vote means nothing if a repair will start corosync anew, or if it runs the example.
-    guard let vote = diagnostics.daemon?.quorum?.device, !machine.steps.startsCorosync,
+    guard let vote = machine.state.quorum?.device, !machine.steps.startsCorosync,
       !machine.runsExample
     else { return .skipped }
     if machine.hasSilencedDevice { return .found([silencedDevice(machine)]) }
     if let settings = diagnostics.outdatedDeviceSettings {
-      let isVoting = vote == "cast"
+      let isVoting = vote == .cast
       return .problem(
         isVoting ? .restartNeeded : .deviceHostAway,
         "\(service) needs a restart: it still uses \(list(settings))"
@@ -31,24 +31,25 @@ enum DeviceCheck: MachineCheck {
         cure: .restart(.ofDevice, on: machine.place))
     }
     switch vote {
-    case "cast": return checkStartAtBoot(diagnostics)
-    case "missing": return stoppedService(diagnostics, machine)
-    // The vote is "withheld".
-    default: return withheldVote(of: device, diagnostics, machine)
+    case .cast: return checkStartAtBoot(diagnostics)
+    case .missing: return stoppedService(diagnostics, machine)
+    case .withheld: return withheldVote(of: device, diagnostics, machine)
     }
   }
 
   /// Returns the cause if corosync-qdevice is masked or not installed, so that no start would work.
-  private static func unusableService(for device: QuorumDevice, _ diagnostics: MachineDiagnostics)
+  private static func unusableService(
+    for device: QuorumDevice, _ diagnostics: MachineDiagnostics, _ machine: MachineCheckInput
+  )
     -> Cause?
   {
     guard let unit = diagnostics.services?[service] else { return nil }
-    let vote = diagnostics.daemon?.quorum?.device
-    let isRunning = vote != nil && vote != "missing"
+    let vote = machine.state.quorum?.device
+    let isRunning = vote != nil && vote != .missing
     if unit.isMasked {
       var commands = diagnostics.unmasking(service)
       // Without a running corosync or without certificates, one of our commands has to start it.
-      if vote == "missing", !diagnostics.lacksCertificates(for: device) {
+      if vote == .missing, !machine.state.lacksCertificates(for: device) {
         commands.append(diagnostics.manager.start(service))
       }
       return Cause(
@@ -148,7 +149,7 @@ enum DeviceCheck: MachineCheck {
     guard machine.isUpToDate, !machine.isChoiceOpen, !machine.steps.startsCorosync else {
       return nil
     }
-    let isRegistered = machine.diagnostics?.daemon?.quorum?.hasIdleDevice ?? false
+    let isRegistered = machine.diagnostics?.hasIdleDevice ?? false
     guard isRegistered, let file = machine.configuration, file.quorum.device == nil else {
       return nil
     }
@@ -183,11 +184,10 @@ extension QuorumDevice {
   fileprivate var usesTLS: Bool { !["off", "no", "0"].contains(net.tls?.value.lowercased()) }
 }
 
-extension MachineDiagnostics {
+extension MachineState {
   /// True if corosync-qdevice does not run, and has no certificates with which it could start.
   func lacksCertificates(for device: QuorumDevice) -> Bool {
-    let vote = daemon?.quorum?.device
-    let isStopped = vote == nil || vote == "missing"
-    return isStopped && device.usesTLS && !hasDeviceCertificates
+    let isStopped = quorum?.device ?? .missing == .missing
+    return isStopped && device.usesTLS && diagnostics.value?.hasDeviceCertificates == false
   }
 }

@@ -150,7 +150,7 @@ enum ProxmoxCheck: MachineCheck {
       ]
     }
     // Without quorum the files in /etc/pve are old, and can't be changed.
-    let lacksQuorum = machine.diagnostics?.daemon?.quorum?.isQuorate == false
+    let lacksQuorum = machine.state.quorum?.isQuorate == false
     guard !lacksQuorum, let file = proxmox.file else { return [] }
     return Configuration(Document(Array(file))).linesUnreadableForProxmox.prefix(1).map {
       Cause(

@@ -5,15 +5,15 @@ enum QuorumCheck: MachineCheck {
   static let subject = "quorum"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let daemon = machine.diagnostics?.daemon else { return .skipped }
-    guard let quorum = daemon.quorum else { return .found([missingProvider(machine)]) }
+    guard machine.diagnostics != nil, machine.state.cluster != nil else { return .skipped }
+    guard let quorum = machine.state.quorum else { return .found([missingProvider(machine)]) }
     guard quorum.isQuorate else { return .found([lackOfQuorum(quorum, on: machine)]) }
     guard let stale = staleMembership(machine) else { return .sound }
     return .found([stale])
   }
 
   private static func lackOfQuorum(
-    _ quorum: MachineDiagnostics.Quorum, on machine: MachineCheckInput
+    _ quorum: ClusterState.QuorumState, on machine: MachineCheckInput
   ) -> Cause {
     let againstForcing = adviceAgainstForcing(machine)
     let mayForceQuorum = againstForcing == nil
@@ -21,7 +21,7 @@ enum QuorumCheck: MachineCheck {
     let addressHint =
       unasked.isEmpty ? "" : "; if they are up, add \(unasked.optionsForOtherAddresses)"
     let proxmoxClause = machine.diagnostics?.proxmox == nil ? "" : ", and /etc/pve is read-only"
-    if quorum.waitsForAll {
+    if quorum.isWaitingForAll, quorum.totalVotes >= quorum.quorum {
       return Cause(
         kind: .waitsForAll,
         message: "not quorate until all nodes have joined (wait_for_all)\(proxmoxClause)",
@@ -32,7 +32,8 @@ enum QuorumCheck: MachineCheck {
       let hasSameName = other.state.cluster?.name == machine.state.cluster?.name
       return hasSameName && other.reportsQuorum && !other.runsExample
     }
-    let votes = "\(counted(quorum.votes, "vote")) of \(quorum.expected), and needs \(quorum.needed)"
+    let votes =
+      "\(counted(quorum.totalVotes, "vote")) of \(quorum.expectedVotes), and needs \(quorum.quorum)"
     if !quorateOthers.isEmpty {
       return Cause(
         kind: .notQuorate, message: "\(machine.own) partition has \(votes)\(proxmoxClause)",
@@ -50,13 +51,13 @@ enum QuorumCheck: MachineCheck {
   }
 
   /// Returns the cure that gives quorum to the members alone.
-  private static func lowering(_ quorum: MachineDiagnostics.Quorum, on machine: MachineCheckInput)
+  private static func lowering(_ quorum: ClusterState.QuorumState, on machine: MachineCheckInput)
     -> Cure
   {
     let settings = machine.configuration.map { QuorumSettings($0) }
-    let isCounted = quorum.device == "cast" || machine.hasSilencedDevice
+    let isCounted = quorum.device == .cast || machine.hasSilencedDevice
     let way = WayToRegainQuorum(
-      votes: quorum.votes, uncastVotes: isCounted ? 0 : settings?.votesOfDevice ?? 0)
+      votes: quorum.totalVotes, uncastVotes: isCounted ? 0 : settings?.votesOfDevice ?? 0)
     let forcing = Cure.ForcedQuorum(
       command: way.command,
       silencesDevice: way.isBlockedByDevice(isWaiting: settings?.isWaitingForAll ?? false),

@@ -102,7 +102,7 @@ enum UnfinishedChangeCheck: MachineCheck {
 
 extension MachineDiagnostics.OpenSeries {
   fileprivate var state: UnfinishedWork.State {
-    if isRollingBack == true { return .rollingBack }
+    if isRollingBack { return .rollingBack }
     return isWorkedOn ? .running : .stopped
   }
 }

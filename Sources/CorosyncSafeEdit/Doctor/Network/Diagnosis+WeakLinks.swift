@@ -10,7 +10,7 @@ extension Diagnosis {
       endpoints[id] = machine.diagnostics?.linkEndpoints
     }
     let weaknesses = LinkWeakness.all(
-      of: endpoints, in: file, isOfProxmox: machines.contains { $0.state.isOfProxmox == true },
+      of: endpoints, in: file, isOfProxmox: machines.contains { $0.state.isOfProxmox },
       addressesOn: file.links)
     return LinkWeakness.Kind.allCases.compactMap { kind in
       let own = weaknesses.filter { $0.kind == kind }

@@ -103,7 +103,7 @@ extension SurveyedMachine {
   /// True if there are signs that a peer without ssh has another key, or a file without the link.
   private func mayDifferFromUnaskedPeer(of path: PathSample) -> Bool {
     if memberIDs.contains(NodeID(rawValue: path.peer)) {
-      guard let highest = facts.highestMemberVersion else { return false }
+      guard let highest = highestMemberVersion else { return false }
       return path.isAnswered && highest > runningVersion
     }
     guard let sender = path.remoteAddress.flatMap({ IPAddress($0) }) else { return false }

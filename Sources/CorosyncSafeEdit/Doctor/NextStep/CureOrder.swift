@@ -33,7 +33,7 @@ struct CureOrder {
     let faults = diagnosis.faults.filter { !$0.cause.isNote }
     let machines = diagnosis.machines.filter { diagnosis.plan.exclusions[$0.label] == nil }
     // A machine that was read without diagnostics has no finding about its full disk.
-    let unlisted = machines.filter { $0.diagnostics == nil && $0.state.hasFullDisk == true }
+    let unlisted = machines.filter { $0.diagnostics == nil && $0.state.hasFullDisk }
     let listed = faults.filter { $0.cause.kind == .diskFull }
     fullDisks = Set(listed.compactMap(\.node) + unlisted.map(\.label))
 

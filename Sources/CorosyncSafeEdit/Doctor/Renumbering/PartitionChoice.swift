@@ -50,7 +50,7 @@ extension Partition {
     machines.allSatisfy { member in
       guard let file = member.running?.configuration else { return false }
       return QuorumSettings(file).canBeQuorate(
-        ids, withDevice: member.facts.votes?.device == "cast")
+        ids, withDevice: member.state.quorum?.device == .cast)
     }
   }
 }

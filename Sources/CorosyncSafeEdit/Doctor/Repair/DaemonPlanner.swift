@@ -262,10 +262,10 @@ extension SurveyedMachine {
   /// The members and votes as its corosync sees them.
   var clusterState: ClusterState? {
     guard let id = state.nodeID else { return nil }
-    let quorum = facts.votes.map { votes in
+    let quorum = state.quorum.map { votes in
       ClusterState.QuorumState(
-        isQuorate: isQuorate, totalVotes: votes.total, expectedVotes: votes.expected,
-        quorum: votes.needed, device: votes.device.flatMap(ClusterState.DeviceVote.init(rawValue:)))
+        isQuorate: isQuorate, totalVotes: votes.totalVotes, expectedVotes: votes.expectedVotes,
+        quorum: votes.quorum, device: votes.device)
     }
     let links = (diagnostics?.watch?.paths ?? []).map { path in
       ClusterState.Link(

@@ -158,7 +158,8 @@ struct MachineStepPlanner {
     var services: [SystemService] = []
     // With ffsplit, corosync-qdevice exits as long as the running corosync gives the device no vote.
     let staysSilenced = steps.daemon == nil && machine.hasSilencedDevice(in: file)
-    if let device = file.quorum.device, canStart(.device), !machine.lacksCertificates(for: device),
+    if let device = file.quorum.device, canStart(.device),
+      !machine.state.lacksCertificates(for: device),
       !staysSilenced
     {
       services.append(.device)
@@ -203,7 +204,9 @@ struct MachineStepPlanner {
   }
 
   private func warningsOfDevice(on machine: SurveyedMachine) -> [String] {
-    guard let device = file.quorum.device, machine.lacksCertificates(for: device) else { return [] }
+    guard let device = file.quorum.device, machine.state.lacksCertificates(for: device) else {
+      return []
+    }
     return [
       "corosync-qdevice has no certificates on \(escaped(machine.label)), and stays stopped; "
         + "afterwards, run: \(here: CureAdvisor.commandToSetUpDevice(on: device.net.host?.value))"
@@ -244,10 +247,6 @@ struct MachineStepPlanner {
 extension SurveyedMachine {
   fileprivate var wantsPacemaker: Bool {
     state[.pacemaker].isRunning || state[.pacemaker].isEnabled
-  }
-
-  fileprivate func lacksCertificates(for device: QuorumDevice) -> Bool {
-    diagnostics?.lacksCertificates(for: device) ?? false
   }
 }
 

@@ -93,7 +93,7 @@ struct RepairRisks {
     let rest = partition.ids.subtracting(leaving)
     return partition.machines.contains { member in
       let votes = QuorumSettings(member.running?.configuration ?? target.file)
-      return !votes.canBeQuorate(rest, withDevice: member.facts.votes?.device == "cast")
+      return !votes.canBeQuorate(rest, withDevice: member.state.quorum?.device == .cast)
     }
   }
 

@@ -36,7 +36,7 @@ extension Survey {
       let member = unreachable.first(where: { working.unreachedMembers.contains($0.label) })
     else { return nil }
     let runsNewerFile = working.machines.contains { machine in
-      guard let highest = machine.facts.highestMemberVersion else { return false }
+      guard let highest = machine.highestMemberVersion else { return false }
       return highest > working.version
     }
     let isKeyUnproven = key?.isInUse == false

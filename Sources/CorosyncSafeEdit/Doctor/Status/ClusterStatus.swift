@@ -18,7 +18,7 @@ package struct ClusterStatus {
   /// The members that were asked, and whose daemons need a restart to use the file.
   package private(set) var restartNeeded: [String] = []
 
-  /// The keys that wait for a restart on those members; an earlier release does not tell them.
+  /// The keys that wait for a restart on those members.
   package private(set) var pendingRestarts: [(node: String, keys: PendingKeys)] = []
 
   /// The members that may need a restart too, but were not asked or did not answer.
@@ -112,7 +112,7 @@ package struct ClusterStatus {
   private mutating func askOtherNodes(by editor: SafeEditor) throws(SafeEditError) -> [String] {
     let (others, missing) = try editor.otherNodes()
     // `two_node` counts only if every member runs with it.
-    if others.contains(where: { $0.sight?.hasTwoNode == false }) {
+    if others.contains(where: { $0.sight?.cluster.quorum?.hasTwoNode == false }) {
       cluster.runningVotes?.disregardTwoNode()
     }
     let file = try rethrowing(editor.store.read()).bytes
@@ -272,9 +272,9 @@ extension ClusterStatus {
     init(_ node: OtherNode, besides file: [UInt8]) {
       name = node.label
       hasSameFile = node.file == file
-      configVersion = node.sight?.version
-      quorate = node.sight?.isQuorate
-      members = node.sight?.members
+      configVersion = node.sight?.cluster.loadedVersion
+      quorate = node.sight?.cluster.quorum?.isQuorate
+      members = node.sight?.cluster.joined.map(\.id.rawValue)
       messages = node.sight?.messages ?? ["its corosync does not respond"]
     }
 

@@ -28,8 +28,8 @@ struct LinksBetweenOthers {
       }
       problems += Self.faults(of: cluster, towards: others, in: file).map { fault in
         VerifyReport.Problem(
-          kind: .runningState, node: node.label, description: "\(escaped(node.label)): \(fault)",
-          isOfOthersLink: true)
+          kind: .linkBetweenOthers, node: node.label,
+          description: "\(escaped(node.label)): \(fault)")
       }
     }
     if silent.count > 1 { unchecked = silent }
@@ -38,17 +38,8 @@ struct LinksBetweenOthers {
   private static func faults(
     of cluster: MachineState.CurrentCluster, towards peers: Set<NodeID>, in file: Configuration
   ) -> [String] {
-    guard let downLinks = cluster.downLinks else {
-      let halfConnected = (cluster.halfConnected ?? []).map { NodeID(rawValue: $0) }
-      return halfConnected.filter(peers.contains).map {
-        "a link to \(file.label(of: $0)) is not connected"
-      }
-    }
-    return downLinks.compactMap { down in
-      let peer = NodeID(rawValue: down.peer)
-      let link = LinkNumber(rawValue: down.link)
-      guard peers.contains(peer), file.links.contains(link) else { return nil }
-      return Verification.Failure.linkDown(link, to: peer).message(in: file, version: file.version)
+    cluster.downLinks.filter { peers.contains($0.peer) && file.links.contains($0.number) }.map {
+      Verification.Failure.linkDown($0.number, to: $0.peer).message(in: file, version: file.version)
     }
   }
 }

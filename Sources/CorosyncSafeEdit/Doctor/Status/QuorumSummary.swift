@@ -87,7 +87,7 @@ struct QuorumSummary: CustomStringConvertible {
 
   private var quorum: String {
     guard let speaker else { return "NOT quorate" }
-    if let daemon = speaker.diagnostics?.daemon, daemon.quorum == nil {
+    if speaker.state.lacksQuorumProvider {
       return "no quorum provider"
     }
     guard let isQuorate = speaker.state.cluster?.isQuorate else { return "quorum unknown" }

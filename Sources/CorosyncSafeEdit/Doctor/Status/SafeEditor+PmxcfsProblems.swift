@@ -8,7 +8,7 @@ extension SafeEditor {
   func pmxcfsProblems(in running: RunningProof, others: [OtherNode]) -> [VerifyReport.Problem] {
     func problem(_ fault: String, on label: String?) -> VerifyReport.Problem {
       let description = label.map { "\(escaped($0)): \(fault)" } ?? fault
-      return .init(kind: .runningState, node: label, description: description, isOfPmxcfs: true)
+      return .init(kind: .pmxcfs, node: label, description: description)
     }
     // Nodes with files of their own have reported on themselves.
     let reported = others.compactMap { other in

@@ -19,7 +19,7 @@ extension SafeEditor {
     report.linksNotChecked = links.unchecked
     if options.reach != nil { report.problems += problemsOfUncheckedMembers(in: report) }
     report.unfinishedWork = try reader.unfinishedWork()
-    report.problems.insert(contentsOf: try unattendedChanges(besides: report.others), at: 0)
+    report.problems.insert(contentsOf: try unattendedChanges(in: report.running), at: 0)
     // A series that is a step of a job is covered by that job.
     if report.unfinishedWork?.kind == .job { return report }
     if let work = report.unfinishedWork, work.holdReasons != nil || work.state == .rollingBack {
@@ -34,10 +34,10 @@ extension SafeEditor {
   }
 
   /// Returns a problem for each node with an open change on which no program is working.
-  private func unattendedChanges(besides others: [OtherNode]) throws(SafeEditError)
+  private func unattendedChanges(in running: RunningProof) throws(SafeEditError)
     -> [VerifyReport.Problem]
   {
-    func problem(_ change: String, on node: String?) -> VerifyReport.Problem {
+    func problem(_ change: UnattendedEntry, on node: String?) -> VerifyReport.Problem {
       let recover = WayOut(.settle).plainCommand
       let advice =
         node.map { CommandPlace(name: $0, shell: nil).advice(toRun: recover) }
@@ -45,11 +45,15 @@ extension SafeEditor {
       let place = node.map { " on \(escaped($0))" } ?? ""
       return VerifyReport.Problem(
         kind: .unfinishedJob, node: node,
-        description: "change \(escaped(change)) was left unfinished\(place); \(advice)")
+        description: "change \(escaped(change.name)) was left unfinished\(place); \(advice)")
     }
     if let own = try unattendedChange() { return [problem(own, on: nil)] }
-    return others.compactMap { other in
-      other.sight?.unattendedChange.map { problem($0, on: other.label) }
+    // The members that have answered before are still connected, and the others are reported anyway.
+    let members = running.configuration.nodes(in: running.state.joinedIDs).map(\.label)
+    let others = (options.reach?.keptConnections(to: members) ?? []).filter { $0.target != nil }
+    return others.ask(Read(.unattendedChange)).compactMap { node, answer in
+      guard case .success(let change?) = answer[\.unattendedChange] else { return nil }
+      return problem(change, on: node.label)
     }
   }
 

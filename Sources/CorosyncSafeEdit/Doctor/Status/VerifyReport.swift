@@ -15,6 +15,10 @@ public struct VerifyReport: Sendable, Encodable {
       case nodeAway
       /// A version, a value, a link or the quorum is not as the file says, or is not known.
       case runningState
+      /// The pmxcfs of a member is not in the cluster.
+      case pmxcfs
+      /// A link between two other members is down.
+      case linkBetweenOthers
       /// A node has another file or key file.
       case otherFile
       /// A job has begun and has not ended, a change has stopped partway, or the
@@ -36,17 +40,10 @@ public struct VerifyReport: Sendable, Encodable {
     /// The reasons why the node is offline; nil for other problems, and if its machine was not asked.
     package var joinCheck: JoinFailureReasons?
 
-    /// True if the pmxcfs of a member is not in the cluster.
-    var isOfPmxcfs = false
-
-    /// True if a link between two other members is down.
-    var isOfOthersLink = false
-
     /// True if the ``Doctor`` may find the cause of the problem.
     var isForDoctor: Bool {
-      if isOfPmxcfs || isOfOthersLink { return true }
       let isJobOfOtherNode = kind == .unfinishedJob && node != nil
-      return kind == .otherFile || isJobOfOtherNode
+      return [.otherFile, .pmxcfs, .linkBetweenOthers].contains(kind) || isJobOfOtherNode
     }
   }
 

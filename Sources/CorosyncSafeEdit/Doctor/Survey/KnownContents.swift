@@ -124,7 +124,7 @@ struct KnownContents {
   ///
   /// Otherwise a repair that can't reach its goal would make the next one choose another file.
   private func hadBeforeRepair(_ content: Content, on machine: SurveyedMachine) -> Bool {
-    if let last = machine.facts.changes.first, last.isRepair == true {
+    if let last = machine.facts.changes.first, last.isRepair {
       if last.old.elementsEqual(content.bytes) { return true }
       if last.new.elementsEqual(content.bytes) { return false }
     }

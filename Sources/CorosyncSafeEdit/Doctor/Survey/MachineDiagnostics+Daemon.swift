@@ -34,7 +34,7 @@ extension MachineDiagnostics {
   mutating func readFromDaemon(
     of machine: inout MachineState, running loaded: Configuration?, _ live: StoreAndDaemon?
   ) {
-    readQuorum(loaded)
+    readQuorum(of: &machine, loaded)
     machine.workloads = .known(.here())
     keysForRestart = read(for: PendingRestartCheck.self) {
       try live?.editor().pendingRestart()?.keys
@@ -62,23 +62,27 @@ extension MachineDiagnostics {
     let seemsToBeInCluster = proxmox != nil && proxmox?.absence == nil
     guard seemsToBeInCluster, let node = machine.nodeID else { return }
     let left = read(for: ProxmoxCheck.self) { try PmxcfsGroups.unsynchronizedNodes(among: [node]) }
-    proxmox?.hasLeftCluster = left?.contains(node)
+    proxmox?.hasLeftCluster = left?.contains(node) ?? false
     if proxmox?.hasLeftCluster == true { proxmox?.allowForMembership() }
   }
 
   // MARK: Votes
 
-  private mutating func readQuorum(_ file: Configuration?) {
-    daemon = read(for: QuorumCheck.self) { try QuorumOfDaemon.here() }
-    if daemon?.quorum?.isQuorate == false {
+  private mutating func readQuorum(of machine: inout MachineState, _ file: Configuration?) {
+    let status = read(for: DeviceCheck.self) { try LocalCluster.ofThisMachine()?.runningQuorum() }
+    hasIdleDevice = status.map(LeftoverDevice.isRegistered) ?? false
+    if machine.cluster?.isQuorate == false {
       resourceManager = Workloads.manager(in: WorkloadFileReader())
     }
     outdatedDeviceSettings = read(for: DeviceCheck.self) {
       try file.flatMap(Self.outdatedDeviceSettings(besides:))
     }
-    if daemon?.quorum?.device == "withheld", let device = file?.quorum.device {
+    if machine.quorum?.device == .withheld, let device = file?.quorum.device {
       probeHost(of: device.net)
-      if isDeviceConnected == false { awaitReconnection(of: device) }
+      if isDeviceConnected == false {
+        awaitReconnection(of: device)
+        machine = .here()
+      }
     }
   }
 
@@ -99,7 +103,6 @@ extension MachineDiagnostics {
     _ = SystemClock().poll(every: .milliseconds(500), within: limit) { () -> Bool? in
       readDeviceState() ? true : nil
     }
-    daemon = read(for: QuorumCheck.self) { try QuorumOfDaemon.here() }
   }
 
   /// Sets ``isDeviceConnected``; returns true if the device votes.
@@ -117,21 +120,5 @@ extension MachineDiagnostics {
       "\($0.key) \(redacted($0.running)) instead of \(redacted($0.file))"
     }
     return clauses.isEmpty ? nil : clauses
-  }
-}
-
-extension MachineDiagnostics.QuorumOfDaemon {
-  /// Returns the state that the corosync of this machine reports; nil in a build that can't ask it.
-  fileprivate static func here() throws(RuntimeError) -> Self? {
-    guard let cluster = LocalCluster.ofThisMachine() else { return nil }
-    guard let status = try cluster.runningQuorum() else { return Self(quorum: nil) }
-    let lacksQuorumDespiteVotes = !status.isQuorate && status.totalVotes >= status.quorum
-    let quorum = MachineDiagnostics.Quorum(
-      isQuorate: status.isQuorate, votes: status.totalVotes, expected: status.highestExpectedVotes,
-      needed: status.quorum,
-      waitsForAll: status.flags.contains(.waitForAll) && lacksQuorumDespiteVotes,
-      device: ClusterState.DeviceVote(status.flags).rawValue,
-      hasIdleDevice: LeftoverDevice.isRegistered(in: status))
-    return Self(quorum: quorum)
   }
 }

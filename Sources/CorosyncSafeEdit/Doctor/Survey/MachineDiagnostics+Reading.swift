@@ -215,3 +215,9 @@ extension Configuration {
     Set(links.map { "\(port(of: $0))" } + nodes.flatMap(\.addresses.texts))
   }
 }
+
+extension RealMachineEnvironment {
+  func examine(logAge: Double) -> MachineState {
+    MachineDiagnostics.examineThisMachine(logAge: logAge)
+  }
+}

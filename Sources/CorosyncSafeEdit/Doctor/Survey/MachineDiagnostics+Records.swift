@@ -54,6 +54,6 @@ extension MachineDiagnostics {
     let isOwn = work.otherNode == nil
     return OpenSeries(
       description: work.description, isWorkedOn: isOwn && work.state == .running, isOwn: isOwn,
-      isRollingBack: work.state == .rollingBack ? true : nil)
+      isRollingBack: work.state == .rollingBack)
   }
 }

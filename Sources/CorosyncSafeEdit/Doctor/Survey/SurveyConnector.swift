@@ -28,15 +28,18 @@ final class SurveyConnector {
   func connectToMoreMachines(awaitingAll: Bool = true) -> Bool {
     guard scope.asksOthers else { return false }
     let found = Set(roster.machines.map(\.label))
+    let members = Set(roster.machines.flatMap(\.memberIDs))
     var destinations: [MachineToReach] = []
     for machine in wanted where !found.contains(machine.label) {
       let targets = untriedTargets(of: machine)
       if targets.isEmpty { continue }
       destinations.append(
         MachineToReach(
-          label: machine.label, id: machine.id, targets: targets, options: machine.options))
+          label: machine.label, id: machine.id, targets: targets, options: machine.options,
+          isMember: machine.id.map(members.contains) ?? false))
     }
     if destinations.isEmpty { return false }
+    destinations = withoutKeptConnections(destinations)
     if awaitingAll || reach.isInteractive {
       connect(to: destinations)
     } else {
@@ -59,6 +62,17 @@ final class SurveyConnector {
     return machine.targets.filter { !begun.contains($0) }
   }
 
+  /// Takes the connections that the command has to members already; returns the other machines.
+  private func withoutKeptConnections(_ destinations: [MachineToReach]) -> [MachineToReach] {
+    let isNew = { (machine: MachineToReach) in machine.isMember && self.tried[machine.label] == nil
+    }
+    let kept = reach.keptMachines(among: destinations.filter(isNew).map(\.label))
+    for destination in destinations {
+      if let machine = kept[destination.label] { note(.success(machine), from: destination) }
+    }
+    return destinations.filter { kept[$0.label] == nil }
+  }
+
   private func connect(to destinations: [MachineToReach]) {
     let answers =
       reach.isInteractive
@@ -69,15 +83,10 @@ final class SurveyConnector {
 
   /// Connects to machines, but leaves the login pending on a node that is offline and silent.
   private func connectToLivingMachines(among destinations: [MachineToReach]) {
-    let members = Set(roster.machines.flatMap(\.memberIDs))
-    func isOffline(_ machine: MachineToReach) -> Bool {
-      guard let id = machine.id else { return true }
-      return !members.contains(id)
-    }
     for start in stride(from: 0, to: destinations.count, by: NodeReach.atOnce) {
       let part = destinations.dropFirst(start).prefix(NodeReach.atOnce)
       let logins = part.map { reach.beginLogin(on: $0.asked(as: .machine)) }
-      let offline = part.filter(isOffline)
+      let offline = part.filter { !$0.isMember }
       let seemDown = reach.machine.seemDown(offline.map(\.targets))
       var down: Set<String> = []
       for (machine, isDown) in zip(offline, seemDown) where isDown { down.insert(machine.label) }

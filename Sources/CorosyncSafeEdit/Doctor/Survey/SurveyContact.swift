@@ -30,13 +30,12 @@ struct SurveyContact {
   }
 
   /// Takes a new reading, and keeps the last diagnostics; throws if any of these has failed.
-  mutating func update(state: MachineState, facts: Result<RepairFacts, Objection>)
-    throws(Objection)
-  {
+  mutating func update(with reading: NodeState) throws(Objection) {
+    let label = connection.label
+    var state = try reading.machine.result(of: label).get().namingFailures(after: label)
     if let failure = examined.failure { throw failure }
-    var state = state
     state.diagnostics = examined.value?.diagnostics ?? .notAsked
-    machine = SurveyedMachine(state, try facts.get())
+    machine = SurveyedMachine(state, try reading.repairFacts.result(of: label).get())
     failure = nil
   }
 }

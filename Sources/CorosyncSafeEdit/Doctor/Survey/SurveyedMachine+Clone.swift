@@ -25,8 +25,8 @@ extension SurveyedMachine {
       return false
     }
     // A node stays a member for seconds after its last link has gone down.
-    guard cluster.halfConnected?.contains(id.rawValue) == true else { return true }
-    guard let downLinks = cluster.downLinks, let file = running?.configuration else { return false }
-    return downLinks.count { $0.peer == id.rawValue } < file.links.count
+    let downLinks = cluster.downLinks.count { $0.peer == id }
+    if downLinks == 0 { return true }
+    return running.map { downLinks < $0.configuration.links.count } ?? false
   }
 }

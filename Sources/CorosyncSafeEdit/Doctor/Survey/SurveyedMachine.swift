@@ -50,7 +50,7 @@ struct SurveyedMachine {
     sharedFile = facts.proxmox?.sharedFile.map(state.configuration(of:))
     running = facts.running.map {
       RunningConfiguration(
-        state.configuration(of: $0), isDamaged: facts.isMapDamaged, observed: facts.observed)
+        state.configuration(of: $0.file), isDamaged: $0.isDamaged, observed: $0.observed)
     }
   }
 
@@ -81,6 +81,11 @@ struct SurveyedMachine {
 
   /// The members that its corosync sees; empty if none answers.
   var memberIDs: Set<NodeID> { Set((state.cluster?.members ?? []).map { NodeID(rawValue: $0) }) }
+
+  /// The highest `config_version` that a member of its partition runs; nil if none is known.
+  var highestMemberVersion: UInt64? {
+    state.cluster?.state.joined.compactMap(\.configVersion).max()
+  }
 
   /// Nil unless the survey has measured.
   var diagnostics: MachineDiagnostics? { state.diagnostics.value }

@@ -24,9 +24,6 @@ final class Surveyor {
   /// The seconds for which the logs are read, unless more are asked for.
   static let usualLogAge = 3600.0
 
-  private static let parts = MachineState.Request(
-    services: SystemService.stack, extras: [.workloads, .dependents])
-
   /// The most addresses of one machine to which the routes are looked up.
   private static let addressLimit = 32
 
@@ -154,10 +151,10 @@ final class Surveyor {
   }
 
   private func examineAll(logAge: Double) {
-    let answers = roster.contacts.map(\.connection)
-      .values(DoctorMachineState.self, of: .examine(logAge: logAge), in: nil)
-    for (index, answer) in answers.enumerated() {
-      roster.contacts[index].examined = Fetched(answer.map(\.state))
+    var measurement = Read()
+    measurement.logAge = logAge
+    for (index, state) in roster.contacts.map(\.connection).states(measurement).enumerated() {
+      roster.contacts[index].examined = Fetched(state)
     }
   }
 
@@ -216,7 +213,7 @@ final class Surveyor {
     // corosync uses.
     var preliminary = request
     preliminary.isPreliminary = true
-    let facts = machines.values(RepairFacts.self, of: .repair(.readFacts(preliminary)), in: nil)
+    let facts = machines.read(\.repairFacts, by: Read(repairFacts: preliminary))
     // A failure shows again when the machine is read in full.
     roster.contacts[0].machine = SurveyedMachine(
       machines[0].report, (try? facts[0].get()) ?? RepairFacts())
@@ -225,12 +222,13 @@ final class Surveyor {
   /// Reads all contacts; throws if nothing can be read on this machine.
   private func read() throws(Objection) {
     let connections = roster.contacts.map(\.connection)
-    let states = connections.states(Self.parts)
-    let facts = connections.values(RepairFacts.self, of: .repair(.readFacts(request)), in: nil)
+    var everything = Read(services: SystemService.stack, with: [.workloads, .dependents])
+    everything.repairFacts = request
+    let states = connections.ask(everything)
     let formerLabels = roster.contacts.map { $0.machine?.label ?? $0.connection.label }
     for index in roster.contacts.indices {
       do throws(Objection) {
-        try roster.contacts[index].update(state: states[index].get(), facts: facts[index])
+        try roster.contacts[index].update(with: states[index].get())
       } catch {
         let partialState = roster.contacts[index].partialState
         let isThisMachine = index == 0
@@ -258,7 +256,7 @@ final class Surveyor {
       request.hostNames.formUnion(
         file.nodes.flatMap(\.addresses.texts).filter { IPAddress($0) == nil })
     }
-    request.nodelists = (request.nodelists ?? []).union(files.map(\.nodeIdentifiers))
+    request.nodelists.formUnion(files.map(\.nodeIdentifiers))
     request.routeTargets = (request.routeTargets ?? []).union(routeTargets)
     return request != before
   }

@@ -23,9 +23,9 @@ extension CheckDescription {
     CheckDescription(
       "volumes-unknown",
       """
-      A guest of the node that is separated has a volume on a storage that storage.cfg lacks, or \
-      the node's corosync-edit is too old to list the volumes. If such a volume is shared, both \
-      sides can write to it. Migrate the guest, or remove the volume from its configuration.
+      A guest of the node that is separated has a volume on a storage that storage.cfg lacks. If \
+      such a volume is shared, both sides can write to it. Migrate the guest, or remove the volume \
+      from its configuration.
       """),
     CheckDescription(
       "shared-storage",

@@ -9,8 +9,8 @@ struct NameLookups: Codable, Hashable, Sendable {
     /// The raw value of the only address family to ask for; nil for both.
     let family: String?
 
-    /// The `Configuration.nodeIdentifiers` of each content; nil from earlier programs.
-    let nodelists: [[String]]?
+    /// The `Configuration.nodeIdentifiers` of each content.
+    let nodelists: [[String]]
 
     /// Creates the request for contents; the last one decides about the address family.
     init(for contents: [Configuration]) {
@@ -21,7 +21,7 @@ struct NameLookups: Codable, Hashable, Sendable {
 
     /// True if the corosync of a machine needs lookups to find its own node in some content.
     func needsSearch(on hostName: String) -> Bool {
-      (nodelists ?? []).contains { LocalNodeSearch.isNeeded(on: hostName, among: $0) }
+      nodelists.contains { LocalNodeSearch.isNeeded(on: hostName, among: $0) }
     }
   }
 
@@ -33,7 +33,7 @@ struct NameLookups: Codable, Hashable, Sendable {
 
   private let byName: [String: Lookup]
 
-  /// Nil if corosync finds its node by the host name, and from earlier programs.
+  /// Nil if corosync finds its node by the host name.
   private let searches: [LocalNodeSearch]?
 
   /// The addresses of the machine's name servers, in the order in which they are asked.
@@ -56,7 +56,7 @@ struct NameLookups: Codable, Hashable, Sendable {
 
   init(answering request: Request, by resolver: Resolver) {
     let family = request.family.flatMap(IPAddress.Family.init(rawValue:))
-    self.init(of: request.names, family: family, nodelists: request.nodelists ?? [], by: resolver)
+    self.init(of: request.names, family: family, nodelists: request.nodelists, by: resolver)
   }
 
   /// The addresses of the names; empty for a name that has none, for whatever reason.

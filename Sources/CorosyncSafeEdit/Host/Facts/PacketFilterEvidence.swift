@@ -12,16 +12,15 @@ struct PacketFilterEvidence: Codable, Sendable, Hashable {
   /// True if a rule limits the rate of pings, so that lost pings say nothing about the network.
   var limitsPings = false
 
-  /// The commands whose output has the suspect rules; nil from earlier releases.
-  var listings: [String]?
+  /// The commands whose output has the suspect rules.
+  var listings: [String] = []
 
   /// The ports and addresses of the cluster that any rule names, if incoming packets are dropped
-  /// unless a rule admits them; nil otherwise, and from earlier releases.
+  /// unless a rule admits them; nil otherwise.
   var allowList: Set<String>?
 
-  /// The UDP ports of the cluster that a rule admits from any sender, and that no rule drops; nil
-  /// from earlier releases.
-  var admittedPorts: Set<Int>?
+  /// The UDP ports of the cluster that a rule admits from any sender, and that no rule drops.
+  var admittedPorts: Set<Int> = []
 
   /// The commands that list rules; nft does not show those of iptables-legacy, as of pve-firewall.
   private static let tools = [
@@ -42,11 +41,11 @@ struct PacketFilterEvidence: Codable, Sendable, Hashable {
   func closes(_ port: Int) -> Bool { named.contains("\(port)") }
 
   /// True if the rules were seen to admit a port; false also if they can't be judged.
-  func admits(_ port: Int) -> Bool { admittedPorts?.contains(port) ?? false }
+  func admits(_ port: Int) -> Bool { admittedPorts.contains(port) }
 
   /// Returns the commands that show the suspect rules of machines, quoted for a message.
   static func commandsToShowRules(of filters: [PacketFilterEvidence]) -> String {
-    let known = filters.flatMap { $0.listings ?? [] }.uniqued()
+    let known = filters.flatMap(\.listings).uniqued()
     let commands = known.isEmpty ? ["nft list ruleset", "iptables-save"] : known
     return list(commands.map { "\"\(escaped($0))\"" })
   }
@@ -90,7 +89,7 @@ extension PacketFilterEvidence {
     if isDropped {
       if accepting.isEmpty { named.insert("\(port)") }
     } else if !closes(port), accepting.contains(where: \.isGeneral) {
-      admittedPorts?.insert(port)
+      admittedPorts.insert(port)
     }
   }
 

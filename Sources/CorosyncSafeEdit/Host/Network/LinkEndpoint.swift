@@ -36,7 +36,7 @@ struct LinkEndpoint: Codable, Hashable, Sendable {
 
     /// The interfaces through which the packets leave, if none of them has the link's address.
     ///
-    /// Nil otherwise, for an address on an interface such as `lo`, and from earlier releases.
+    /// Nil otherwise, and for an address on an interface such as `lo`.
     var otherInterfaces: [String]?
 
     /// The interfaces that the packets take in place of the link's own; empty if they take that.

@@ -40,10 +40,6 @@ extension SeparationFacts {
       Objection(forcedBy: SeparationCheck.volumesUnknown, message, advice: advice)
         .risking("if a volume is shared, both sides can write to it")
     }
-    guard let guests else {
-      let message = "its corosync-edit is too old to check its guests' volumes"
-      return [objection(message, advice: "upgrade corosync-edit there")]
-    }
     return guests.flatMap(\.warnings).map { warning in
       objection(
         warning, advice: "first migrate the guest, or remove that volume from its configuration")

@@ -17,8 +17,8 @@ package struct Workloads: Codable, Sendable, Hashable {
   /// The lockspaces of DLM, as GFS2 and lvmlockd use them; they don't survive a stop of corosync.
   var lockspaces: [String] = []
 
-  /// True if dlm_controld runs, even without a lockspace; nil means false.
-  var runsDLM: Bool?
+  /// True if dlm_controld runs, even without a lockspace.
+  var runsDLM = false
 
   /// The reads that failed, one clause each; the other properties may then lack something.
   var readFailures: [String]?
@@ -83,7 +83,7 @@ extension Workloads {
     if let failure = readFailures?.first { return "its workloads are unknown: \(failure)" }
     if hasSBD { return "SBD runs there" }
     if watchdog != nil { return "a watchdog is armed there" }
-    return runsDLM == true || !lockspaces.isEmpty ? "DLM runs there" : nil
+    return runsDLM || !lockspaces.isEmpty ? "DLM runs there" : nil
   }
 
   /// Returns the objections of the watchdog and of DLM to stopping corosync for a moment.

@@ -43,9 +43,9 @@ package struct DeviceServiceStopper {
 
   private func certificateChains() -> [CertificateChain] {
     guard let cluster = former?.totem.clusterName?.value else { return [] }
-    return machines.answers(to: .machine(.device(.readCertificates(cluster: cluster))))
+    return machines.ask(DeviceTask.readCertificates(cluster: cluster))
       .compactMap { answer in
-        guard case .success(.output(let text)) = answer, !text.isEmpty else { return nil }
+        guard case .success(let text) = answer, !text.isEmpty else { return nil }
         return CertificateChain(text)
       }
   }
@@ -72,7 +72,7 @@ package struct DeviceServiceStopper {
   /// Unregisters the device where corosync-qdevice has died without doing so.
   package func unregister() -> (cleared: [String], failures: [Objection]) {
     guard editor.mayHaveLeftoverDevice else { return ([], []) }
-    let answers = machines.values(Bool.self, of: .unregisterDevice, in: nil)
+    let answers = machines.ask(UnregisterDevice())
     var cleared: [String] = []
     for case (let machine, .success(true)) in zip(machines, answers) {
       cleared.append(machine.label)

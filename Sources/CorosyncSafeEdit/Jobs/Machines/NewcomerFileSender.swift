@@ -45,7 +45,9 @@ package struct NewcomerFileSender {
     let files = FilesForNewcomer(
       configuration: Data(live.document.bytes), key: key,
       command: editor.store.journal.process.command)
-    _ = try machine.get().answer(to: .join(files.withAccess(of: live, in: editor.store)))
+    let request = PutFiles(files: try files.withAccess(of: live, in: editor.store))
+    try machine.get().ask(PutPacemakerAside())
+    try machine.get().ask(request)
   }
 }
 

@@ -20,6 +20,6 @@ package struct RemovedNodeFileArchiver {
 
   /// Returns for each machine the new paths of its files, or the reason why it keeps them.
   package func putFilesAside() -> [(node: String, paths: Result<[String], Objection>)] {
-    machines.map { ($0.label, Result(catching: $0.putFilesAside)) }
+    zip(machines, machines.ask(PutFilesAside())).map { ($0.label, $1) }
   }
 }

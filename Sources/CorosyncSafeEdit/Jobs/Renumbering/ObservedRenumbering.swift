@@ -216,7 +216,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
       return SafeEditor(context).perform(change)
     }
     let answer = surveyor[member].flatMap { machine in
-      [machine].values(MemberChange.Progress.self, of: .changeMembers(change), in: nil).first
+      [machine].ask(change).first
     }
     switch answer {
     case .success(var progress):

@@ -15,10 +15,9 @@ struct RenumberedPathCheck {
     for node in file.nodes {
       let own = paths.filter { $0.from == node.id?.value }
       guard !own.isEmpty, let machine = surveyor[node.label] else { continue }
-      let task = MachineTask.repair(.readFacts(RepairFacts.Request(paths: own.map(\.ends))))
       // A machine that can't be asked is no evidence, and the repair reports it.
-      let facts = try? [machine].values(RepairFacts.self, of: task, in: nil).first?.get()
-      probes += zip(own, facts?.probes ?? []).map { ($0, $1) }
+      let results = try? machine.ask(ProbePaths(paths: own.map(\.ends)))
+      probes += zip(own, results ?? []).map { ($0, $1) }
     }
     let isAnySilent = probes.contains { $0.result == .unresolved || $0.result == .unanswered }
     return NewNetworkVerdict(

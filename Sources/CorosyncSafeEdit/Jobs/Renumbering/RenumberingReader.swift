@@ -23,9 +23,7 @@ struct RenumberingReader: UsesEditContext {
 
   /// Returns nil for an ordinary change; throws if the machines of a renumbering can't all be found.
   func read() throws(SafeEditError) -> ObservedRenumbering? {
-    guard let reach = options.reach, let machine = reach.machine as? any JobMachineEnvironment,
-      let suspicion = try suspicion()
-    else { return nil }
+    guard let reach = options.reach, let suspicion = try suspicion() else { return nil }
     let proposal = suspicion.wanted.proposal(over: suspicion.live)
     let surveyor = Surveyor(
       reach: reach, state: store.journal.directory.path, .init(proposal: proposal))
@@ -41,7 +39,8 @@ struct RenumberingReader: UsesEditContext {
       return nil
     }
     let runner = try rethrowing(
-      JobRunner(on: machine, for: request, state: store.journal.directory.path, options, observer))
+      JobRunner(
+        on: reach.machine, for: request, state: store.journal.directory.path, options, observer))
     return ObservedRenumbering(
       context: context, situation: situation, move: move, runner: runner, surveyor: surveyor,
       survey: survey)

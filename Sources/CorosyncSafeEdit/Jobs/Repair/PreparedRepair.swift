@@ -118,7 +118,7 @@ package struct PreparedRepair {
     // corosync reads the key file in its test, so a machine that has none can't be tested.
     let tested = plan.machines.filter { $0.daemon != nil && !$0.replacesKey }
     let answers = tested.compactMap { surveyor[$0.label] }
-      .answers(to: .machine(.checkFile(Data(target.file.document.bytes))))
+      .ask(CheckFile(file: Data(target.file.document.bytes)))
     var objections: [Objection] = []
     for case (let steps, .failure(let refusal)) in zip(tested, answers) {
       // A file that the user has supplied is for all nodes, and a quorate node can't be left out.

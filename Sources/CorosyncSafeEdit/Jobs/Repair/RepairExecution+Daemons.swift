@@ -4,7 +4,7 @@ import FoundationEssentials
 /// The steps that stop and reload corosync, and start the services that need it.
 extension RepairExecution {
   func stop() throws {
-    perform(.repair(.saveDatabase(copies: copies)), on: labels(where: \.savesDatabase))
+    performSaving(SaveDatabase(copies: copies), on: labels(where: \.savesDatabase))
     try requireQuorateMachines()
     let stalling = labels { $0.stallEnding != nil }
     for label in labels(where: { $0.stallEnding == .kill }) { killDaemon(on: label) }
@@ -13,7 +13,7 @@ extension RepairExecution {
         guard steps.stopsCorosync else { return false }
         return service == .corosync || steps.stoppedServices.contains(service)
       }
-      perform(.service(service, .stop), on: stopping)
+      perform(ControlService(service, .stop), on: stopping)
     }
     for label in stalling where failed.contains(label) {
       if (try? surveyor[label]?.state())?.isRunning == false { continue }
@@ -31,7 +31,7 @@ extension RepairExecution {
     guard let process = survey[label]?.diagnostics?.process,
       let start = survey[label]?.state.daemonStart
     else { return }
-    perform(.repair(.killDaemon(process: process, start: start)), on: [label])
+    perform(KillDaemon(process: process, start: start), on: [label])
   }
 
   func reload() throws {
@@ -39,7 +39,7 @@ extension RepairExecution {
     let members = labels { $0.daemon == .reload }
     guard let first = members.first, let file = plan.target?.file else { return }
     // A reload on one member reaches all of them.
-    _ = try ask(first, .repair(.reload))
+    _ = try ask(first, ReloadPartition())
     let isLoaded = wait {
       members.allSatisfy { member in
         guard let cluster = cluster(of: member) else { return false }
@@ -61,7 +61,7 @@ extension RepairExecution {
     let starting = labels { group.contains($0.label) && $0.startedServices.contains(.device) }
       .filter { !startedDevices.contains($0) }
     startedDevices.formUnion(starting)
-    failures += answers(of: starting, to: .service(.device, .start)).failures()
+    failures += answers(of: starting, to: ControlService(.device, .start)).failures()
   }
 
   func startServices() throws {
@@ -70,7 +70,7 @@ extension RepairExecution {
     let services = plan.machines.flatMap(\.startedServices).uniqued()
     if services.contains(.pacemaker) { startPacemaker() }
     for service in services where service != .device && service != .pacemaker {
-      perform(.service(service, .start), on: labels { $0.startedServices.contains(service) })
+      perform(ControlService(service, .start), on: labels { $0.startedServices.contains(service) })
     }
     awaitResources()
   }
@@ -79,7 +79,7 @@ extension RepairExecution {
   private func awaitQuorum(on machines: [String]) {
     // The vote of a device arrives a moment after its start.
     wait(within: .seconds(10)) {
-      let answers = answers(of: machines.filter(startedDevices.contains), to: .device(.readVote))
+      let answers = answers(of: machines.filter(startedDevices.contains), to: DeviceTask.readVote)
       // The output is the reason why the device does not vote.
       let reasons = answers.compactMap { try? $0.get() }
       return reasons.allSatisfy(\.isEmpty)
@@ -99,7 +99,7 @@ extension RepairExecution {
         starting.append(label)
       }
     }
-    perform(.service(.pacemaker, .start), on: starting)
+    perform(ControlService(.pacemaker, .start), on: starting)
   }
 
   /// Gives Pacemaker the time to elect a DC, and to start what it has stopped or is moving.

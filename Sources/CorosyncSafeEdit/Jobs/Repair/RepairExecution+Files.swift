@@ -8,7 +8,7 @@ extension RepairExecution {
   private var targetBytes: Data { Data(plan.target?.file.document.bytes ?? []) }
 
   func closeChanges() throws {
-    perform(.repair(.closeChanges), on: labels(where: \.closesChanges))
+    perform(AbandonChanges(), on: labels(where: \.closesChanges))
     try requireQuorateMachines()
   }
 
@@ -16,19 +16,18 @@ extension RepairExecution {
     guard let file = plan.target?.file, let path = file.keyPath, let holder = plan.keyHolder else {
       return
     }
-    let key = try ask(holder, .readKey(path: path))
+    let key = try ask(holder, ReadKey(path: path))
     guard Checksum(Array(key)).text == survey[holder]?.key(for: file)?.checksum else {
       throw Objection(node: holder, message: "its key file has changed meanwhile")
     }
-    let task = RepairTask.replaceKey(
-      key, path: path, copies: copies, access: access(of: path, on: holder))
-    perform(.repair(task), on: labels(where: \.replacesKey))
+    let request = RepairKey(
+      key: key, path: path, copies: copies, access: access(of: path, on: holder))
+    performSaving(request, on: labels(where: \.replacesKey))
   }
 
   /// Returns the owner and mode of a machine's file; nil if they can't be read, for the defaults.
   private func access(of path: String, on label: String) -> PortableFileAccess? {
-    try? JSONReader.decode(
-      PortableFileAccess?.self, from: ask(label, .repair(.readAccess(path: path))))
+    try? ask(label, ReadAccess(path: path))
   }
 
   func writeFiles(on machines: [String]) throws {
@@ -37,9 +36,9 @@ extension RepairExecution {
     let access = accessForNewFiles(on: outdated)
     // The machines may have the file at different paths, and each path needs a request of its own.
     for path in outdated.compactMap({ survey[$0]?.state.path }).uniqued() {
-      let task = RepairTask.replaceFile(
-        targetBytes, path: path, copies: copies, command: runner.command, access: access)
-      perform(.repair(task), on: outdated.filter { survey[$0]?.state.path == path })
+      let request = RepairFile(
+        file: targetBytes, path: path, copies: copies, command: runner.command, access: access)
+      performSaving(request, on: outdated.filter { survey[$0]?.state.path == path })
     }
     try requireBackupsOnProxmox()
   }
@@ -82,11 +81,10 @@ extension RepairExecution {
         document = updated
       }
       let name = "edit-\(index + 1).conf"
-      let task = RepairTask.saveEdit(Data(document.bytes), name: name, copies: copies)
+      let request = SaveEdit(file: Data(document.bytes), name: name, copies: copies)
       // The copy of the replaced file has the edit too, so a failure loses nothing.
-      guard let answer = try? ask(node, .repair(task)), let machine = survey[node] else { continue }
-      _ = try? ask(node, .repair(.saveEdit(targetBytes, name: "\(name).base", copies: copies)))
-      let path = String(decoding: answer, as: UTF8.self)
+      guard let path = try? ask(node, request), let machine = survey[node] else { continue }
+      _ = try? ask(node, SaveEdit(file: targetBytes, name: "\(name).base", copies: copies))
       savedEdits.append(.init(edit.file, savedAt: path, on: machine, over: target.file))
     }
   }
@@ -104,8 +102,8 @@ extension RepairExecution {
         // Each node is asked twice, because a node that joins during the first round can undo the
         // write.
         for label in quorate + quorate {
-          let copy = try ask(label, .repair(.replaceSharedFile(targetBytes, copies: copies)))
-          noteCopy(at: copy, on: label)
+          let copy = try ask(label, RepairSharedFile(file: targetBytes, copies: copies))
+          note(copy, on: label)
         }
       } catch {
         failure = error

@@ -9,12 +9,12 @@ import FoundationEssentials
 extension RepairExecution {
   func start() throws {
     guard let file = plan.target?.file else { return }
-    perform(.repair(.putPacemakerAside), on: labels(where: \.putsPacemakerAside))
+    performSaving(PutPacemakerAside(), on: labels(where: \.putsPacemakerAside))
     var waiting = labels(where: \.startsCorosync)
     while !waiting.isEmpty {
       let group = plan.startsOneByOne ? Array(waiting.prefix(1)) : waiting
       waiting.removeFirst(group.count)
-      perform(.service(.corosync, .start), on: group)
+      perform(ControlService(.corosync, .start), on: group)
       startDevices(on: group)
       let started = group.filter { !failed.contains($0) }
       let expected = plan.expectedMembers.filter { !failed.contains($0) && !waiting.contains($0) }
@@ -38,10 +38,10 @@ extension RepairExecution {
 
   /// Returns how far the daemons of machines have got; a machine that can't be asked is left out.
   private func progress(of labels: [String], _ file: Configuration) -> [String: JoinProgress] {
-    let task = MachineTask.repair(.readJoinProgress(Data(file.document.bytes)))
+    let request = ReadJoinProgress(file: Data(file.document.bytes))
     var progress: [String: JoinProgress] = [:]
-    for case (let label, .success(let json)) in zip(labels, answers(of: labels, to: task)) {
-      progress[label] = try? JSONReader.decode(JoinProgress.self, from: json)
+    for case (let label, .success(let own)) in zip(labels, answers(of: labels, to: request)) {
+      progress[label] = own
     }
     return progress
   }
@@ -81,7 +81,7 @@ extension RepairExecution {
       plan.mayReloadKey.contains(machine.label) && machines.contains(where: machine.hasKeyMismatch)
     }
     let onePerPartition = outdated.uniqued(on: \.memberIDs).map(\.label)
-    failures += answers(of: onePerPartition, to: .repair(.reload)).failures()
+    failures += answers(of: onePerPartition, to: ReloadPartition()).failures()
     return !outdated.isEmpty
   }
 
@@ -103,8 +103,8 @@ extension RepairExecution {
     _ outsiders: [String], after join: JoinWatch, _ measured: Survey?, _ file: Configuration
   ) throws {
     if outsiders.isEmpty { return }
-    perform(.service(.device, .stop), on: outsiders.filter(startedDevices.contains))
-    let stops = answers(of: outsiders, to: .service(.corosync, .stop))
+    perform(ControlService(.device, .stop), on: outsiders.filter(startedDevices.contains))
+    let stops = answers(of: outsiders, to: ControlService(.corosync, .stop))
     for case (let label, .success) in zip(outsiders, stops) {
       let message = "corosync did not join all members, and was stopped again"
       fail(label, Objection(node: label, message: message))

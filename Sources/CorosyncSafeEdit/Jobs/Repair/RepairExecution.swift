@@ -133,41 +133,51 @@ final class RepairExecution {
     plan.machines.filter(hasStep).map(\.label).filter { !failed.contains($0) }
   }
 
-  /// Sends a request to a machine; returns its output.
-  func ask(_ label: String, _ task: MachineTask) throws(Objection) -> Data {
-    try answers(of: [label], to: task)[0].get()
+  /// Sends a request to a machine; returns its reply.
+  func ask<Request: NodeRequest>(_ label: String, _ request: Request) throws(Objection)
+    -> Request.Reply
+  {
+    try answers(of: [label], to: request)[0].get()
   }
 
-  func answers(of labels: [String], to task: MachineTask) -> [Result<Data, Objection>] {
+  func answers<Request: NodeRequest>(of labels: [String], to request: Request)
+    -> [Result<Request.Reply, Objection>]
+  {
     // With the run in the request, a machine refuses it once another repair has taken over. That
     // works only on machines that have the record.
     let run = labels.allSatisfy(recorded.contains) ? record.run : nil
-    var answers = labels.compactMap { surveyor[$0] }.answers(to: .machine(task, of: run))[...]
+    var answers = labels.compactMap { surveyor[$0] }.ask(request, in: run)[...]
     return labels.map { label in
       guard surveyor[label] != nil, let answer = answers.popFirst() else {
         return .failure(Objection(node: label, message: "the connection broke"))
       }
-      switch answer {
-      case .success(.output(let data)): return .success(data)
-      case .success: return .success(Data())
-      case .failure(let objection): return .failure(objection.on(label))
-      }
+      return answer.mapError { $0.on(label) }
     }
   }
 
-  /// Makes machines carry out a request at the same time, and notes their failures and copies.
-  func perform(_ task: MachineTask, on labels: [String]) {
-    for (label, answer) in zip(labels, answers(of: labels, to: task)) {
+  /// Makes machines carry out a request at the same time; notes failures, and returns the replies.
+  @discardableResult
+  func perform<Request: NodeRequest>(_ request: Request, on labels: [String])
+    -> [(label: String, reply: Request.Reply)]
+  {
+    var replies: [(label: String, reply: Request.Reply)] = []
+    for (label, answer) in zip(labels, answers(of: labels, to: request)) {
       switch answer {
-      case .success(let path): noteCopy(at: path, on: label)
+      case .success(let reply): replies.append((label, reply))
       case .failure(let reason): fail(label, reason)
       }
     }
+    return replies
   }
 
-  /// Notes the output of a request, which is the path of its backup; empty if it has made none.
-  func noteCopy(at path: Data, on label: String) {
-    if !path.isEmpty { backups[label, default: []].append(String(decoding: path, as: UTF8.self)) }
+  /// Carries out a request that saves something, and notes the copies too.
+  func performSaving<Request: NodeRequest>(_ request: Request, on labels: [String])
+  where Request.Reply == SavedCopy {
+    for (label, copy) in perform(request, on: labels) { note(copy, on: label) }
+  }
+
+  func note(_ copy: SavedCopy, on label: String) {
+    if let path = copy.path { backups[label, default: []].append(path) }
   }
 
   func fail(_ label: String, _ reason: Objection) {
@@ -226,7 +236,7 @@ final class RepairExecution {
       let mayGetRecord = machine.state.record == nil || plan.staleRecords.contains(label)
       guard mayGetRecord else { continue }
       do {
-        _ = try ask(label, .record(record, replaced: machine.state.record?.id))
+        _ = try ask(label, RecordJob(record: record, replaced: machine.state.record?.id))
         recorded.insert(label)
       } catch {
         // A machine without steps can do without the record.
@@ -245,7 +255,7 @@ final class RepairExecution {
       var extended = record
       extended.details = details.encoded
       // The result names the fault too, so a failure loses only the reminder.
-      _ = try? ask(label, .record(extended, replaced: nil))
+      _ = try? ask(label, RecordJob(record: extended))
     }
   }
 
@@ -268,8 +278,8 @@ final class RepairExecution {
       }
       var ended = record
       ended.details = RepairRecord(heldBack: services, networkFault: recordedFaults[label]).encoded
-      _ = try? ask(label, .record(ended, replaced: nil))
+      _ = try? ask(label, RecordJob(record: ended))
     }
-    _ = answers(of: closed, to: .closeRecord(record.id))
+    _ = answers(of: closed, to: CloseJobRecord(id: record.id))
   }
 }

@@ -26,8 +26,8 @@ struct PacemakerStateKeeper {
 
   /// Returns the stored snapshot; nil if no node was stopped yet, or only by an earlier version.
   func snapshot() throws(StepFailure) -> PacemakerSnapshot? {
-    try context.values(PacemakerSnapshot?.self, of: .readPacemakerSnapshot, on: machines)
-      .compactMap(\.value).first
+    try context.read(\.pacemakerSnapshot, by: Read(.pacemakerSnapshot), on: machines)
+      .compactMap(\.self).first
   }
 
   private func offlineRemoteNodes() throws(StepFailure) -> [String] {
@@ -63,7 +63,7 @@ struct PacemakerStateKeeper {
       }
       snapshot?.pending = attributes.filter { $0.key.isTransient && !$0.key.isRemote }
     }
-    if let snapshot { try context.perform(.putPacemakerSnapshot(snapshot), on: machines) }
+    if let snapshot { try context.perform(PutPacemakerSnapshot(snapshot: snapshot), on: machines) }
   }
 
   /// Returns what Pacemaker would do without the restart.
@@ -92,7 +92,7 @@ struct PacemakerStateKeeper {
     }
     snapshot.pending = nil
     // A full disk must not fail a rollback, and restoring twice is harmless.
-    _ = context.answers(of: machines, to: .putPacemakerSnapshot(snapshot))
+    _ = context.answers(of: machines, to: PutPacemakerSnapshot(snapshot: snapshot))
   }
 
   /// Restores the attributes of remote nodes, which reconnect only after maintenance mode has ended.
@@ -109,7 +109,7 @@ struct PacemakerStateKeeper {
   /// A timeout fails neither the job nor its rollback: a recovery that maintenance mode blocks stays
   /// pending forever, and the forecast reports it.
   private func awaitProbes() {
-    _ = context.answers(of: Array(machines.prefix(1)), to: .pacemaker(.settle))
+    _ = context.answers(of: Array(machines.prefix(1)), to: PacemakerTask.settle)
   }
 
   /// Restores the missing ones of these attributes, and waits until the CIB has all of them.
@@ -118,7 +118,7 @@ struct PacemakerStateKeeper {
     // Even an empty request flushes the values that the probes have set.
     repeat {
       let batch = Array(rest.prefix(Self.batchSize))
-      try context.perform(.pacemaker(.restoreAttributes(batch)), on: Array(machines.prefix(1)))
+      try context.perform(PacemakerTask.restoreAttributes(batch), on: Array(machines.prefix(1)))
       rest = rest.dropFirst(Self.batchSize)
     } while !rest.isEmpty
     try context.wait { () throws(StepFailure) in

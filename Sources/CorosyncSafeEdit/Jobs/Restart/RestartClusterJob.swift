@@ -125,21 +125,22 @@ extension RestartClusterJob {
     _ machines: [Participant], giving file: Data? = nil, _ context: JobContext
   ) throws(StepFailure) {
     for service in SystemService.stack {
-      try context.perform(.service(service, .stop), on: self.machines(machines, running: service))
+      try context.perform(
+        ControlService(service, .stop), on: self.machines(machines, running: service))
     }
-    if let file { try context.perform(.putFile(file, by: context.runner.command), on: machines) }
+    if let file { try context.perform(PutFiles(file, by: context.runner.command), on: machines) }
   }
 
   /// Starts the services that ran before on all members, and waits until the cluster is whole.
   fileprivate func start(_ context: JobContext) throws(StepFailure) {
     let members = context.members
     for service in [SystemService.corosync, .device] {
-      try context.perform(.service(service, .start), on: machines(members, running: service))
+      try context.perform(ControlService(service, .start), on: machines(members, running: service))
     }
     // A Pacemaker that starts while nodes are missing would fence them.
     try context.wait { () throws(StepFailure) in try problemsOfCorosync(context) }
     let pacemakers = machines(members, running: .pacemaker)
-    try context.perform(.service(.pacemaker, .start), on: pacemakers)
+    try context.perform(ControlService(.pacemaker, .start), on: pacemakers)
     former.startDependents(on: members, context)
     try context.awaitPacemakers(on: pacemakers)
     try PacemakerStateKeeper(self, context)?.restore()

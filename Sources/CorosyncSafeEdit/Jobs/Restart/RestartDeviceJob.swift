@@ -79,7 +79,7 @@ extension RestartDeviceJob {
   {
     guard let net = file.quorum.device?.net, let host = net.host?.value else { return nil }
     let port = net.port.flatMap { UInt16($0.value) } ?? QuorumDeviceNet.defaultPort
-    let check = MachineTask.device(.checkNode(server: host, port: port))
+    let check = DeviceTask.checkNode(server: host, port: port)
     let outputs = try context.outputs(of: check, on: context.members)
     var names: [String] = []
     for (machine, output) in zip(context.members, outputs) where output.contains("closed".utf8) {
@@ -109,7 +109,7 @@ extension JobContext {
   func deviceStatuses(
     on machines: [Participant]
   ) throws(StepFailure) -> [(machine: Participant, status: DeviceStatus)] {
-    let outputs = try outputs(of: .device(.readStatus), on: machines)
+    let outputs = try outputs(of: DeviceTask.readStatus, on: machines)
     return zip(machines, outputs).compactMap { machine, output in
       DeviceStatus(output: String(decoding: output, as: UTF8.self)).map { (machine, $0) }
     }
@@ -137,8 +137,8 @@ private struct RestartDevices: JobStep {
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    try context.perform(.service(.device, .stop), on: machines(context))
-    try context.perform(.service(.device, .start), on: machines(context))
+    try context.perform(ControlService(.device, .stop), on: machines(context))
+    try context.perform(ControlService(.device, .start), on: machines(context))
     do {
       try context.wait { () throws(StepFailure) in try context.silentDevices(on: machines(context))
       }
@@ -156,6 +156,6 @@ private struct RestartDevices: JobStep {
 
   /// The former settings are gone from the file, so this only leaves no service stopped.
   func undo(_ context: JobContext) throws(StepFailure) {
-    try context.perform(.service(.device, .start), on: machines(context))
+    try context.perform(ControlService(.device, .start), on: machines(context))
   }
 }

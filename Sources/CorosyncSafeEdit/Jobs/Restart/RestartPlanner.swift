@@ -143,7 +143,7 @@ struct RestartPlanner {
     -> [String]
   {
     let ofProxmox = context.members.compactMap { context[$0] }
-      .filter { $0.report.isOfProxmox == true }
+      .filter { $0.report.isOfProxmox }
     try ProxmoxMemberCheck(members: ofProxmox.map { ($0.label, $0.report.file) })
       .refuse(edit, of: editor.store)
     guard let preflight = LinkPreflight(of: edit, editor.context),

@@ -103,7 +103,8 @@ struct RestartPreflight {
     let ofStates = states.flatMap { machine, state in
       objections(of: machine, state, to: file, ownKeys: ownKeys)
     }
-    let testRuns = context.answers(of: context.members, to: .checkFile(Data(file.document.bytes)))
+    let testRuns = context.answers(
+      of: context.members, to: CheckFile(file: Data(file.document.bytes)))
     let ofTestRuns = testRuns.failures().map { failure in
       Objection(
         node: failure.node, id: CorosyncTestModeRun.name, message: failure.message, isForcible: true

@@ -82,7 +82,7 @@ extension JobContext {
     -> [String: UInt32]
   {
     var timeouts: [String: UInt32] = [:]
-    for (machine, output) in zip(machines, try outputs(of: .device(.readTimeout), on: machines)) {
+    for (machine, output) in zip(machines, try outputs(of: DeviceTask.readTimeout, on: machines)) {
       let digits = String(decoding: output, as: UTF8.self).prefix(while: \.isNumber)
       timeouts[machine.name] = UInt32(digits)
     }
@@ -118,9 +118,9 @@ private struct RestartDevicesWithTimeout: JobStep {
 
   func run(_ context: JobContext) throws(StepFailure) {
     let machines = machines(context)
-    try context.perform(.service(.device, .stop), on: machines)
-    try context.perform(.device(.setTimeout(milliseconds: job.timeout)), on: machines)
-    try context.perform(.service(.device, .start), on: machines)
+    try context.perform(ControlService(.device, .stop), on: machines)
+    try context.perform(DeviceTask.setTimeout(milliseconds: job.timeout), on: machines)
+    try context.perform(ControlService(.device, .start), on: machines)
     try context.wait { () throws(StepFailure) in try context.silentDevices(on: machines) }
     try restoreMaps(context)
   }
@@ -128,13 +128,13 @@ private struct RestartDevicesWithTimeout: JobStep {
   /// A service that has the new timeout keeps it, because another restart would interrupt its vote.
   func undo(_ context: JobContext) throws(StepFailure) {
     try restoreMaps(context)
-    try context.perform(.service(.device, .start), on: machines(context))
+    try context.perform(ControlService(.device, .start), on: machines(context))
   }
 
   private func restoreMaps(_ context: JobContext) throws(StepFailure) {
     for machine in machines(context) {
       let former = job.formerTimeouts[machine.name]
-      try context.perform(.device(.setTimeout(milliseconds: former)), on: [machine])
+      try context.perform(DeviceTask.setTimeout(milliseconds: former), on: [machine])
     }
   }
 }

@@ -103,7 +103,7 @@ extension RestartClusterJob {
   /// Switches the mode, and waits until all nodes have it, and Pacemaker has acted on it.
   fileprivate func setMaintenance(_ isOn: Bool, _ context: JobContext) throws(StepFailure) {
     let first = try maintenance(context).prefix(1).map(\.machine)
-    try context.perform(.pacemaker(.setMaintenance(isOn)), on: first)
+    try context.perform(PacemakerTask.setMaintenance(isOn), on: first)
     try context.wait { () throws(StepFailure) in
       try maintenance(context).filter { $0.isOn != isOn }.map {
         Objection(
@@ -112,6 +112,6 @@ extension RestartClusterJob {
       }
     }
     // A resource that was on its way to another node must arrive before a node stops.
-    if isOn { try context.perform(.pacemaker(.settle), on: first) }
+    if isOn { try context.perform(PacemakerTask.settle, on: first) }
   }
 }

@@ -307,11 +307,11 @@ final class JobContext {
   /// The connection to a machine; nil if there is none.
   subscript(machine: Participant) -> ReachedMachine? { connections[machine.name] }
 
-  /// Sends a request to machines at the same time; returns the answers in their order.
-  func answers(
-    of machines: [Participant], to task: MachineTask
-  ) -> [Result<NodeAnswer, Objection>] {
-    results(of: machines) { $0.answers(to: .machine(task, of: run)) }
+  /// Sends a request to machines at the same time; returns the replies in their order.
+  func answers<Request: NodeRequest>(of machines: [Participant], to request: Request)
+    -> [Result<Request.Reply, Objection>]
+  {
+    results(of: machines) { $0.ask(request, in: run) }
   }
 
   /// Asks those of the machines that can be reached; the result of each other one says why not.
@@ -330,34 +330,34 @@ final class JobContext {
 
   /// Makes machines carry out a request; waits for all of them, and throws all failures.
   @discardableResult
-  func perform(_ task: MachineTask, on machines: [Participant]) throws(StepFailure) -> [NodeAnswer]
+  func perform<Request: NodeRequest>(_ request: Request, on machines: [Participant])
+    throws(StepFailure) -> [Request.Reply]
   {
-    try answers(of: machines, to: task).all()
+    try answers(of: machines, to: request).all()
   }
 
-  /// Makes machines carry out a request; returns what each has printed or read.
-  func outputs(of task: MachineTask, on machines: [Participant]) throws(StepFailure) -> [[UInt8]] {
-    try perform(task, on: machines).map {
-      if case .output(let data) = $0 { Array(data) } else { [] }
-    }
+  /// Makes machines run a script or a tool; returns what it has printed on each.
+  func outputs<Request: NodeRequest>(of request: Request, on machines: [Participant])
+    throws(StepFailure) -> [[UInt8]] where Request.Reply == Data
+  {
+    try perform(request, on: machines).map { Array($0) }
   }
 
   /// Returns the content of a key file on a machine; nil if no machine is given.
   func key(at path: String, on holder: Participant?) throws(StepFailure) -> [UInt8]? {
-    try outputs(of: .readKey(path: path), on: holder.map { [$0] } ?? []).first
+    try outputs(of: ReadKey(path: path), on: holder.map { [$0] } ?? []).first
   }
 
-  /// Makes machines carry out a request that returns JSON; returns each with its value.
-  func values<Value: Decodable>(
-    _ type: Value.Type, of task: MachineTask, on machines: [Participant]
-  ) throws(StepFailure) -> [(machine: Participant, value: Value)] {
-    let values = try results(of: machines) { $0.values(type, of: task, in: run) }.all()
-    return Array(zip(machines, values))
+  /// Returns one part of the state of each machine.
+  func read<Value>(
+    _ part: KeyPath<NodeState, Fetched<Value>>, by request: Read, on machines: [Participant]
+  ) throws(StepFailure) -> [Value] {
+    try results(of: machines) { $0.read(part, by: request, in: run) }.all()
   }
 
   /// Returns the state of each machine, or the reason why it can't be asked.
   func look(
-    at machines: [Participant], for request: MachineState.Request = .init()
+    at machines: [Participant], for request: Read = Read(.job)
   ) -> [Result<MachineState, Objection>] {
     results(of: machines) { $0.states(request, in: run) }
   }
@@ -365,9 +365,9 @@ final class JobContext {
   /// Returns machines with their states; throws unless all the named parts are known.
   func states(
     of machines: [Participant], services: [SystemService] = [], keys: [String]? = nil,
-    with extras: Set<MachineState.Extra> = []
+    with parts: [Read.Part] = []
   ) throws(StepFailure) -> [ParticipantState] {
-    let request = MachineState.Request(services: services, keys: keys, extras: extras)
+    let request = Read(services: services, keys: keys, with: parts)
     let states = try look(at: machines, for: request).all()
     let failures = states.compactMap { $0.workloads.failure ?? $0.dependents.failure }
     guard failures.isEmpty else { throw StepFailure(failures) }

@@ -9,7 +9,7 @@ package import SystemPackage
 /// A job ends with all of its steps done, or with all of them undone. If neither is possible, or if
 /// the program dies, the job stays on record on all of its machines, and ``resume(_:)`` ends it.
 public struct JobRunner: Sendable {
-  let machine: any JobMachineEnvironment
+  let machine: any MachineEnvironment
   let state: StateDirectory
   let options: EditOptions
   var observer: any EditObserver
@@ -47,12 +47,12 @@ public struct JobRunner: Sendable {
   ) throws(StoreError) {
     StandardDescriptors.reserve()
     let options = options.allowingForTimers(inFileAt: LocalDaemonProcess.find()?.configurationFile)
-    let machine = options.reach?.machine as? any JobMachineEnvironment ?? RealMachineEnvironment()
+    let machine = options.reach?.machine ?? RealMachineEnvironment()
     try self.init(on: machine, for: origin, path: path, state: state, options, observer)
   }
 
   init(
-    on machine: any JobMachineEnvironment, for origin: EditRequest, path: String? = nil,
+    on machine: any MachineEnvironment, for origin: EditRequest, path: String? = nil,
     state: FilePath? = nil, _ options: EditOptions, _ observer: any EditObserver
   ) throws(StoreError) {
     self.machine = machine
@@ -183,7 +183,7 @@ public struct JobRunner: Sendable {
   /// `path` is the file that the user has named; nil for that of the running corosync.
   static func hasWork(
     path: String?, state: FilePath?, _ direction: SeriesDirection,
-    on machine: any LocalFileEnvironment = RealMachineEnvironment()
+    on machine: any MachineEnvironment = RealMachineEnvironment()
   ) -> Bool {
     let live = try? machine.live(path: path, state: state, command: "")
     let isRunning = live?.cluster != nil

@@ -131,7 +131,7 @@ package struct PreparedJob: PreparedWork {
     var failure: StepFailure?
     for _ in 1...Self.tries {
       do {
-        try context.perform(.record(record, replaced: nil), on: context.machines)
+        try context.perform(RecordJob(record: record), on: context.machines)
         try make(stepsToRecheck, from: 0, after: failure) { _ in }
         try make(job.finalSteps, from: job.steps.count, after: failure) { _ in }
         return closing(.done, warnings: job.finish(context))
@@ -178,13 +178,13 @@ package struct PreparedJob: PreparedWork {
     let ordered =
       survey.reached.filter { !$0.machine.isMember } + survey.reached.filter(\.machine.isMember)
     for (machine, state) in ordered {
-      let task = MachineTask.record(record, replaced: state.record?.id)
+      let task = RecordJob(record: record, replaced: state.record?.id)
       let failures = context.answers(of: [machine], to: task).failures()
       // A rollback ignores failures, so that a full disk does not keep a job from being undone.
       if failures.isEmpty || direction == .back { continue }
       // A new job has done nothing yet, so its record is removed again.
       if !context.isResumed {
-        _ = context.answers(of: context.machines, to: .closeRecord(record.id))
+        _ = context.answers(of: context.machines, to: CloseJobRecord(id: record.id))
       }
       throw StepFailure(failures)
     }
@@ -383,7 +383,8 @@ package struct PreparedJob: PreparedWork {
     let warnings = warnings + job.leftovers(context)
     // The witnesses are the members, or all machines of a new cluster. The job is over once one of
     // them lacks the record; otherwise the next program would take it up again.
-    var unclosed = context.answers(of: record.witnesses, to: .closeRecord(record.id)).failures()
+    var unclosed = context.answers(of: record.witnesses, to: CloseJobRecord(id: record.id))
+      .failures()
     let isClosedOnSomeWitness = unclosed.count < record.witnesses.count
     // With `recover --keep`, the user says that unreachable witnesses are gone for good.
     let areWitnessesUnreachable = record.witnesses.allSatisfy { context[$0] == nil }
@@ -392,7 +393,7 @@ package struct PreparedJob: PreparedWork {
       return outcome(.uncertain, for: StepFailure((failure?.reasons ?? []) + unclosed))
     }
     let others = record.machines.filter { !record.witnesses.contains($0) }
-    unclosed += context.answers(of: others, to: .closeRecord(record.id)).failures()
+    unclosed += context.answers(of: others, to: CloseJobRecord(id: record.id)).failures()
     context.run = nil
     let left = unclosed.map {
       Objection(

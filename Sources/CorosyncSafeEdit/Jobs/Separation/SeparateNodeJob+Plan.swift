@@ -149,8 +149,7 @@ extension SeparateNodeJob {
     withMoreVotes: Document?, _ context: JobContext
   ) throws(StepFailure) -> SeparateNodeJob {
     let backupName = context.runner.machine.clock.now().compact + FinishedSeparation.backupSuffix
-    let backups = try context.values(
-      SeparationBackup.self, of: .separation(.readBackup(name: backupName)), on: context.outsiders)
+    let backups = try context.perform(ReadSeparationBackup(name: backupName), on: context.outsiders)
     let states = try context.states(
       of: context.outsiders, services: Self.services, with: [.dependents])
     // A key in /etc/pve can't be renamed before the node has left.
@@ -162,7 +161,7 @@ extension SeparateNodeJob {
       contents: contents.map { Data($0.bytes) },
       fileWithMoreVotes: withMoreVotes.map { Data($0.bytes) },
       keyPath: keyPath, backupName: backupName,
-      backupPath: backups.first?.value.path ?? backupName,
+      backupPath: backups.first?.path ?? backupName,
       former: ServiceStatesBeforeJob(stopping: states),
       facts: try SeparationPreflight(context).facts())
   }
@@ -203,17 +202,14 @@ extension SeparateNodeJob {
 
   private var planForGuests: ShownPlan {
     var shown = ShownPlan()
-    if let formerName, let guests = facts.guestsOfOtherDirectories?[formerName], !guests.isEmpty {
+    if let formerName, let guests = facts.guestsOfOtherDirectories[formerName], !guests.isEmpty {
       shown.notes = [
         "its guests are in /etc/pve/nodes/\(escaped(formerName)), and have to be moved afterwards"
       ]
       return shown
     }
     if isLastNode { return shown }
-    guard let guests = facts.guests else {
-      shown.warn(["corosync-edit on \(escaped(name)) is too old to check its guests' volumes"])
-      return shown
-    }
+    let guests = facts.guests
     shown.notes = guests.flatMap(\.notes)
     shown.warn(facts.guestsOnSharedStorage.map(\.sharingMessage) + guests.flatMap(\.warnings))
     return shown

@@ -6,7 +6,7 @@ extension SeparateNodeJob {
   fileprivate func stop(_ services: [SystemService], _ context: JobContext) throws(StepFailure) {
     for service in services {
       let machines = former.machines(context.outsiders, where: service, \.isInstalled)
-      try context.perform(.service(service, .stop), on: machines)
+      try context.perform(ControlService(service, .stop), on: machines)
     }
   }
 
@@ -32,14 +32,14 @@ struct BackUpNode: JobStepWithoutUndo {
   var title: String { "back up pmxcfs's database and the corosync files on \(escaped(job.name))" }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    let task = MachineTask.separation(.readBackup(name: job.backupName))
-    return try context.values(SeparationBackup.self, of: task, on: context.outsiders)
-      .allSatisfy(\.value.isComplete)
+    let request = ReadSeparationBackup(name: job.backupName)
+    return try context.perform(request, on: context.outsiders)
+      .allSatisfy(\.isComplete)
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
     try context.perform(
-      .separation(.backUp(name: job.backupName, keyPath: job.keyPath)), on: context.outsiders)
+      CopyNodeFiles(name: job.backupName, keyPath: job.keyPath), on: context.outsiders)
   }
 }
 
@@ -100,7 +100,7 @@ struct StopNodeServices: JobStep {
     try preflight.checkNode(leaving: job.others)
     for service in Self.disabled {
       let machines = job.former.machines(context.outsiders, where: service, \.isInstalled)
-      try context.perform(.service(service, .disable), on: machines)
+      try context.perform(ControlService(service, .disable), on: machines)
     }
   }
 
@@ -109,9 +109,10 @@ struct StopNodeServices: JobStep {
     if context.runsOnMember { try context.updateFile(ofStopped: node) }
     for service in Self.disabled.reversed() {
       try context.perform(
-        .service(service, .enable), on: job.former.machines(node, where: service, \.isEnabled))
+        ControlService(service, .enable), on: job.former.machines(node, where: service, \.isEnabled)
+      )
       try context.perform(
-        .service(service, .start), on: job.former.machines(node, where: service, \.isRunning))
+        ControlService(service, .start), on: job.former.machines(node, where: service, \.isRunning))
     }
     if context.runsOnMember { try context.awaitMembership(of: node) }
     try RestartHAServices(job: job).run(context)
@@ -176,7 +177,7 @@ struct StandAlone: JobStepWithoutUndo {
     // The services may be running again, if the node has rebooted since the earlier steps.
     try job.stop(SeparateNodeJob.services, context)
     do {
-      try context.perform(.separation(.standAlone(keyPath: job.keyPath)), on: context.outsiders)
+      try context.perform(MakeStandalone(keyPath: job.keyPath), on: context.outsiders)
     } catch {
       let facts = try? SeparationPreflight(context).facts()
       guard let stopped = StoppedPmxcfs(of: job, facts) else { throw error }
@@ -208,7 +209,7 @@ struct RestartHAServices: JobStepWithoutUndo {
 
   func run(_ context: JobContext) throws(StepFailure) {
     for service in SystemService.proxmoxHA.reversed() {
-      try context.perform(.service(service, .start), on: machines(service, context))
+      try context.perform(ControlService(service, .start), on: machines(service, context))
     }
   }
 }

@@ -37,9 +37,11 @@ struct SeparationPreflight {
 
   /// Returns the current facts of the node that leaves.
   func facts() throws(StepFailure) -> SeparationFacts {
-    let answers = try context.values(
-      SeparationFacts.self, of: .separation(.readFacts), on: context.outsiders)
-    guard let (machine, facts) = answers.first else { throw StepFailure("the job has no node") }
+    let answers = try context.read(
+      \.separationFacts, by: Read(.separationFacts), on: context.outsiders)
+    guard let machine = context.outsiders.first, let facts = answers.first else {
+      throw StepFailure("the job has no node")
+    }
     guard facts.pmxcfs != nil else {
       throw StepFailure("it has no pmxcfs database", on: machine.name)
     }

@@ -12,13 +12,13 @@ struct EnableService: JobStep {
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    try context.perform(.service(service, .enable), on: machines(context))
+    try context.perform(ControlService(service, .enable), on: machines(context))
   }
 
   func needsUndo(_ context: JobContext) -> Bool { !formerlyDisabled(context).isEmpty }
 
   func undo(_ context: JobContext) throws(StepFailure) {
-    try context.perform(.service(service, .disable), on: formerlyDisabled(context))
+    try context.perform(ControlService(service, .disable), on: formerlyDisabled(context))
   }
 
   private func formerlyDisabled(_ context: JobContext) -> [Participant] {

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncStore
 
 /// The waits for corosync and the programs on top of it, which several jobs share.
 extension JobContext {
@@ -20,7 +21,7 @@ extension JobContext {
       if let absent = names(where: { !state.members.contains($0) }) {
         return "its corosync is running, but can't reach \(absent)"
       }
-      let halfConnected = state.halfConnected ?? []
+      let halfConnected = state.downLinks.map(\.peer.rawValue)
       if needsLinks, let peers = names(where: halfConnected.contains) {
         return "not all of its links to \(peers) are connected"
       }
@@ -42,8 +43,8 @@ extension JobContext {
   ///
   /// Returns a warning for each one on which it stays read-only, or that does not answer.
   func awaitPmxcfs() -> [Objection] {
-    let nodes = machines.compactMap { self[$0] }.filter { $0.report.isOfProxmox == true }
-    let answers = nodes.values(Bool.self, of: .awaitPmxcfs, in: run)
+    let nodes = machines.compactMap { self[$0] }.filter { $0.report.isOfProxmox }
+    let answers = nodes.ask(AwaitPmxcfs())
     return zip(nodes, answers).compactMap { node, answer in
       switch answer {
       case .success(true): nil
@@ -56,7 +57,7 @@ extension JobContext {
 
   /// Returns the reasons why the quorum device does not vote on machines.
   func silentDevices(on machines: [Participant]) throws(StepFailure) -> [Objection] {
-    let outputs = try outputs(of: .device(.readVote), on: machines)
+    let outputs = try outputs(of: DeviceTask.readVote, on: machines)
     return zip(machines, outputs).compactMap { machine, output in
       // There is no output if the device votes.
       let lines = String(decoding: output, as: UTF8.self).split(separator: "\n")
@@ -69,18 +70,22 @@ extension JobContext {
   func workloads(
     of machines: [Participant]
   ) throws(StepFailure) -> [(machine: Participant, value: Workloads)] {
-    try values(Workloads.self, of: .readWorkloads, on: machines)
+    try zip(machines, look(at: machines, for: Read(.workloads)).all()).map {
+      ($0, $1.workloads.required)
+    }
   }
 
   /// Sends a request that returns JSON to the Pacemaker of the first of these machines.
   func askPacemaker<Value: Decodable>(
     _ task: PacemakerTask, on machines: [Participant]
   ) throws(StepFailure) -> Value {
-    let answers = try values(Value.self, of: .pacemaker(task), on: Array(machines.prefix(1)))
-    guard let answer = answers.first else {
+    guard let machine = machines.first, let json = try perform(task, on: [machine]).first else {
       throw StepFailure("Pacemaker does not respond on any member")
     }
-    return answer.value
+    guard let value = try? JSONReader.decode(Value.self, from: json) else {
+      throw StepFailure("it gave an unexpected answer", on: machine.name)
+    }
+    return value
   }
 
   /// Returns Pacemaker's forecast; if there is none, throws objections that can be forced.
@@ -120,7 +125,7 @@ extension JobContext {
 
   /// Returns the members whose files wait for a restart.
   func pendingRestarts() throws(StepFailure) -> [(machine: Participant, restart: PendingRestart)] {
-    try values(PendingRestart?.self, of: .readPendingRestart, on: members)
+    try zip(members, perform(ReadPendingRestart(), on: members))
       .compactMap { machine, restart in restart.map { (machine, $0) } }
   }
 

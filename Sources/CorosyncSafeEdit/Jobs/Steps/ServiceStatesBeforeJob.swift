@@ -54,7 +54,7 @@ struct ServiceStatesBeforeJob: Codable {
   func startDependents(on machines: [Participant], _ context: JobContext) {
     for machine in machines {
       for unit in dependentsNotSeenRunning(on: machine, context) {
-        _ = context.answers(of: [machine], to: .service(unit, .start))
+        _ = context.answers(of: [machine], to: ControlService(unit, .start))
       }
     }
   }

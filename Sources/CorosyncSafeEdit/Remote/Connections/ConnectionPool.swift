@@ -6,6 +6,11 @@ final class ConnectionPool: Sendable {
 
   func put(_ new: [NodeConnection]) { connections.withLock { $0 = new } }
 
+  /// Returns the working connection to a node, which stays in the pool; nil if there is none.
+  func connection(to label: String) -> NodeConnection? {
+    connections.withLock { $0 }.first { $0.label == label && $0.isAlive }
+  }
+
   /// Returns and removes the connections that still work; the caller closes those that it does not
   /// use.
   func take() -> [NodeConnection] {

@@ -71,7 +71,8 @@ final class JSONLineChannel: Sendable {
 
   func send(_ message: some Encodable) throws {
     let encoder = JSONEncoder()
-    encoder.outputFormatting = .withoutEscapingSlashes
+    // With sorted keys, the kind of a request stands before its contents.
+    encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
     let line: [UInt8] = Array(try encoder.encode(message)) + [UInt8(ascii: "\n")]
     try send(line)
   }

@@ -57,6 +57,9 @@ extension NodeConnection {
     /// True if the program there has reported that pmxcfs does not respond.
     var isPmxcfsDead = false
 
+    /// True if the program there has another version of the protocol.
+    var hasOtherProtocol = false
+
     /// Returns the failure of a target at which the login hangs.
     static func hang(at target: SSHTarget) -> Failure {
       Failure(
@@ -93,6 +96,18 @@ extension NodeConnection {
 }
 
 extension NodeConnection.Failure {
+  /// Recognizes a program that takes this version of the protocol for a wrong argument.
+  init?(ofUsageError end: ExternalProgram.Result) {
+    let usageError: Int32 = 64
+    guard end.status == usageError,
+      let line = end.errors.split(separator: "\n").first(where: { $0.hasPrefix("error: ") })
+    else { return nil }
+    self.init(
+      reason: "its corosync-edit refuses protocol \(NodeProtocol.version) "
+        + "(\(line.trimmingPrefix("error: "))); \(NodeProtocol.adviceOnOtherVersion)",
+      hasOtherProtocol: true)
+  }
+
   /// Recognizes a failure by the exit status of ssh, and by the last message of ssh or sudo.
   ///
   /// `loginMessage` is the last line on the standard output before the script started.

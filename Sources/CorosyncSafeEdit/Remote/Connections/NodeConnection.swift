@@ -23,30 +23,21 @@ final class NodeConnection: Sendable {
   let target: SSHTarget?
 
   /// The first message of the program; nil if none arrived in time.
-  private let greeting: BackgroundResult<Result<AgentGreeting?, JSONLineChannel.ConnectionLost>>
+  private let greeting: BackgroundResult<Result<Greeting?, JSONLineChannel.ConnectionLost>>
+
+  private var sender: Greeting.Sender? { (try? greeting.value.get())?.sender }
 
   /// The report that the machine sent; nil if it was asked as a node.
-  var machine: MachineState? {
-    if case .success(.machine(let report)) = greeting.value { report } else { nil }
-  }
+  var machine: MachineState? { sender?.report }
 
   /// The way to type a command on the machine.
-  var shell: ShellCommandPrefix {
-    guard case .success(.node(let node)) = greeting.value else { return machine?.shell ?? .plain }
-    return node.shell ?? .plain
-  }
+  var shell: ShellCommandPrefix { machine?.shell ?? sender?.shell ?? .plain }
 
-  /// The host name of the machine; nil if the program there is too old to send it.
-  var hostName: String? {
-    guard case .success(.node(let node)) = greeting.value else { return machine?.hostName }
-    return node.hostName
-  }
+  /// The host name of the machine; nil if it has not answered.
+  var hostName: String? { sender?.hostName }
 
   /// True if the program has reported that the node's pmxcfs does not respond.
-  var isPmxcfsDead: Bool {
-    guard case .success(.node(let node)) = greeting.value else { return false }
-    return node.isPmxcfsDead == true
-  }
+  var isPmxcfsDead: Bool { sender?.isPmxcfsDead ?? false }
 
   /// The state of the last request.
   private struct State {
@@ -99,7 +90,7 @@ final class NodeConnection: Sendable {
       }
       return Result { () throws(JSONLineChannel.ConnectionLost) in
         try SSHCommand.greeting(of: process.channel, loginOutput: noteLoginMessage) { line in
-          AgentGreeting.decode(line, as: destination.role)
+          JSONLineChannel.decode(Greeting.self, from: line)
         }
       }
     }
@@ -124,20 +115,28 @@ final class NodeConnection: Sendable {
     }
   }
 
-  /// Sends a request; ``answer(within:isStopped:)`` waits for the answer.
+  /// Sends a request, and waits for its answer; `limit` replaces the request's own.
+  func ask<Request: NodeRequest>(_ request: Request, within limit: Duration? = nil)
+    -> NodeAnswer<Request.Reply>
+  {
+    send(request)
+    return answer(to: Request.self, within: limit ?? request.limit)
+  }
+
+  /// Sends a request, as a part of a job if one is given.
   ///
   /// A lost node gets no more requests, because it may have undone the change in the meantime.
-  func ask(_ task: NodeTask) {
+  func send(_ request: some NodeRequest, in job: JobRecord.Run? = nil) {
     let notice = LongWaitNotice(from: clock.uptime())
     let number = state.withLock { state in
       state.number += 1
       state.notice = notice
-      state.awaited = task.awaited(from: target == nil ? nil : label)
+      state.awaited = request.awaited.words(for: target == nil ? nil : label)
       return state.isLost ? nil : state.number
     }
     guard let number else { return }
     do {
-      try process.channel.send(NodeTaskEnvelope(number: number, task: task))
+      try process.channel.send(RequestEnvelope(number: number, job: job, request: request))
     } catch {
       state.withLock { $0.isLost = true }
     }
@@ -146,16 +145,21 @@ final class NodeConnection: Sendable {
   /// Returns the answer to the last request, or a refusal if none arrives within the limit.
   ///
   /// `isStopped` is called repeatedly; the wait ends when it returns true.
-  func answer(within limit: Duration, isStopped: () -> Bool = { false }) -> NodeAnswer {
+  func answer<Request: NodeRequest>(
+    to _: Request.Type, within limit: Duration, isStopped: () -> Bool = { false }
+  ) -> NodeAnswer<Request.Reply> {
     let deadline = clock.uptime() + limit
     while !isLost {
       do throws(JSONLineChannel.ConnectionLost) {
-        let reply = try process.channel.message(NodeAnswerEnvelope.self, within: .milliseconds(100))
-        if let reply, reply.number == state.withLock({ $0.number }) { return reply.answer }
+        let envelope = try channel.message(
+          ReplyEnvelope<Request.Reply>.self, within: .milliseconds(100))
+        if let envelope, envelope.number == state.withLock({ $0.number }) {
+          return envelope.answer
+        }
       } catch {
         state.withLock { $0.isLost = true }
       }
-      if isStopped() { return .refused("given up") }
+      if isStopped() { return .failure(NodeRefusal("given up")) }
       let now = clock.uptime()
       state.withLock { state in
         if let awaited = state.awaited { state.notice?.tell(at: now, [awaited]) }
@@ -165,32 +169,17 @@ final class NodeConnection: Sendable {
           state.isLost = true
           state.unanswered = state.number
         }
-        return .refused("it has stopped responding")
+        return .failure(NodeRefusal("it has stopped responding"))
       }
     }
     let message = process.end(within: .milliseconds(200))?.lastErrorOfSession
-    return .refused("the connection was lost" + (message.map { ": \($0)" } ?? ""))
+    return .failure(NodeRefusal("the connection was lost" + (message.map { ": \($0)" } ?? "")))
   }
 }
 
 // MARK: Beginning
 
 extension NodeConnection {
-  /// The first message of the program on a machine.
-  enum AgentGreeting: Sendable {
-    case node(NodeGreeting)
-    case machine(MachineState)
-
-    /// Returns the greeting in a line; nil if the line has none for this role.
-    fileprivate static func decode(_ line: [UInt8], as role: AgentRole) -> AgentGreeting? {
-      switch role {
-      case .node: JSONLineChannel.decode(NodeGreeting.self, from: line).map { .node($0) }
-      case .machine:
-        JSONLineChannel.decode(MachineState.self, from: line).map { .machine($0) }
-      }
-    }
-  }
-
   /// Starts the program on this machine.
   static func local(
     _ destination: MachineToReach, state: FilePath, by reach: NodeReach
@@ -236,17 +225,18 @@ extension NodeConnection {
   }
 
   private func expectGreeting() throws(Failure) {
-    switch try receivedGreeting() {
-    case .node(let node): try check(node)
-    case .machine(let report):
-      if let mismatch = identity?.mismatch(with: report) {
-        throw Failure(reason: mismatch, kind: .stranger)
-      }
+    let greeting = try receivedGreeting()
+    if let problem = greeting.problem {
+      throw Failure(reason: problem, hasOtherProtocol: greeting.version != NodeProtocol.version)
+    }
+    guard let report = machine else { return try expectNode() }
+    if let mismatch = identity?.mismatch(with: report) {
+      throw Failure(reason: mismatch, kind: .stranger)
     }
   }
 
   /// Waits for the greeting; throws the reason why none has arrived.
-  private func receivedGreeting() throws(Failure) -> AgentGreeting {
+  private func receivedGreeting() throws(Failure) -> Greeting {
     switch greeting.value {
     case .success(let greeting?): return greeting
     case .success(nil):
@@ -256,17 +246,17 @@ extension NodeConnection {
       throw failure
     case .failure:
       guard let end = process.end() else { throw Failure(reason: "no answer", kind: .address) }
+      if let failure = Failure(ofUsageError: end) { throw failure }
       let isOnThisMachine = target == nil
       if isOnThisMachine { throw Failure(reason: end.lastError ?? "it exited without a message") }
       throw Failure(of: end, loginMessage: process.loginMessage.withLock { $0 })
     }
   }
 
-  /// Throws if the program reports a problem, or runs on another node than the expected one.
-  private func check(_ node: NodeGreeting) throws(Failure) {
-    if let problem = node.problem { throw Failure(reason: problem) }
+  /// Throws if the program runs on another node than the expected one.
+  private func expectNode() throws(Failure) {
     guard let expected else { return }
-    guard let id = node.node.map({ NodeID(rawValue: $0) }) else {
+    guard let id = sender?.node.map({ NodeID(rawValue: $0) }) else {
       throw Failure(reason: "the machine is not a node of a running cluster", kind: .stranger)
     }
     guard id == expected else {

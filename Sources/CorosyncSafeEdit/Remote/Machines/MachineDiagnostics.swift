@@ -1,28 +1,5 @@
 /// The part of a ``MachineState`` that shows the causes of problems; it takes seconds to read.
 struct MachineDiagnostics: Codable, Sendable, Hashable {
-  /// The state of the cluster as the running corosync sees it.
-  struct QuorumOfDaemon: Codable, Sendable, Hashable {
-    /// The quorum; nil if no quorum provider is loaded.
-    let quorum: Quorum?
-  }
-
-  struct Quorum: Codable, Sendable, Hashable {
-    let isQuorate: Bool
-    let votes: UInt32
-    let expected: UInt32
-    let needed: UInt32
-
-    /// True if the cluster has enough votes but no quorum, because `wait_for_all` still waits for
-    /// nodes.
-    let waitsForAll: Bool
-
-    /// The vote of the quorum device for this node; nil if there is no device.
-    let device: String?
-
-    /// True if corosync-qdevice is registered on this node, and gives no vote; nil means false.
-    var hasIdleDevice: Bool?
-  }
-
   /// A folder to which corosync can't write.
   struct FolderFault: Codable, Sendable, Hashable {
     enum Kind: String, Codable, Sendable { case missing, readOnly, full }
@@ -65,8 +42,8 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
     /// True if the series was begun on this machine.
     var isOwn = true
 
-    /// True if it was not confirmed, and the nodes are rolling it back; otherwise nil.
-    var isRollingBack: Bool?
+    /// True if it was not confirmed, and the nodes are rolling it back.
+    var isRollingBack = false
   }
 
   /// The time of the machine's clock, in seconds since 1970.
@@ -111,8 +88,8 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   /// What the next boot does about the link addresses that the machine lacks; nil if it has all.
   var originsOfMissingAddresses: [String: AddressOrigin]?
 
-  /// The state that corosync reports; nil if it does not run or answer.
-  var daemon: QuorumOfDaemon?
+  /// True if corosync-qdevice is registered on this node, and gives no vote.
+  var hasIdleDevice = false
 
   /// True if corosync-qdevice has certificates on the machine.
   var hasDeviceCertificates: Bool
@@ -135,8 +112,8 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   var proxmox: PmxcfsState?
   var openChange: OpenChange?
 
-  /// True if the machine's file was put aside when its node was removed; nil means false.
-  var hasRemovedFile: Bool?
+  /// True if the machine's file was put aside when its node was removed.
+  var hasRemovedFile = false
 
   /// The series of changes that has begun and has not ended; nil if there is none.
   var openSeries: OpenSeries?
@@ -149,8 +126,8 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   var packetFilter = PacketFilterEvidence()
   var eventLog = MachineEventLog()
 
-  /// True if `corosync -t` could not be run, so that ``refusal`` says nothing; nil means false.
-  var isFileUntested: Bool?
+  /// True if `corosync -t` could not be run, so that ``refusal`` says nothing.
+  var isFileUntested = false
 
   /// The keys that corosync will use only after a restart; nil if there are none.
   var keysForRestart: [String]?
@@ -182,17 +159,4 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
 
   /// The reasons why facts could not be read, by the subjects of their checks; nil if there are none.
   var failedReads: [String: String]?
-
-  /// The names in the protocol; a property that is missing here is not sent.
-  private enum CodingKeys: String, CodingKey {
-    case daemon = "sight"
-    case time, release, manager, installer, firewall, services, interfaces, names, refusal
-    case accessFault, process, isStopped, folderFaults, portHolders, linkEndpoints
-    case originsOfMissingAddresses
-    case hasDeviceCertificates, deviceHost, logged, proxmox, openChange, hasRemovedFile
-    case unreadableRecords, boundPorts, decryptionErrors, requestTime, isDeviceConnected
-    case outdatedDeviceSettings, resourceManager, linksWithOutdatedPings, failedReads
-    case openSeries, hasEndedAbruptly, watch, packetFilter, eventLog, keysForRestart, isFileUntested
-    case repeatedLogLines, hasHadQuorum
-  }
 }

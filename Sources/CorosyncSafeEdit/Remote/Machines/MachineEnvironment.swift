@@ -3,11 +3,24 @@ import CorosyncStore
 import Subprocess
 import SystemPackage
 
-/// The parts of a machine that a change of all nodes uses besides its files and its corosync.
+/// All that commands, agents and guards use of the machine on which they run.
 ///
 /// ``RealMachineEnvironment`` is the real one; tests simulate others.
 protocol MachineEnvironment: Sendable {
   var clock: any StoreClock { get }
+
+  /// True if this program runs as root.
+  var isRoot: Bool { get }
+
+  func report() -> MachineState
+
+  /// Returns the state directory at a path; nil is the default one.
+  func stateDirectory(at path: FilePath?) throws(StoreError) -> StateDirectory
+
+  /// Finds a file, by default that of the running corosync, with the daemon that uses it.
+  func live(path: String?, state: FilePath?, command: String) throws(StoreError) -> StoreAndDaemon
+
+  // MARK: The network, and other machines
 
   /// The addresses of the machine's network interfaces.
   var addresses: [IPAddress] { get }
@@ -74,6 +87,8 @@ protocol MachineEnvironment: Sendable {
   /// Reaches the host of corosync-qnetd.
   func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost
 
+  // MARK: Processes and services
+
   /// Starts a program that completes a change if this program dies.
   func startGuard(of id: EntryID, state: FilePath) -> any GuardProcessHandle
 
@@ -119,6 +134,47 @@ protocol MachineEnvironment: Sendable {
 
   /// Returns a closure that lists the errors that the daemon has logged since the closure was made.
   func faultLog(_ settings: LogSettings) -> @Sendable () -> [String]
+
+  // MARK: Jobs and repairs
+
+  /// The name of the machine, and the id of this process on it.
+  var identity: (host: String, process: Int32) { get }
+
+  /// The running corosync; nil if none runs, or if this program can't ask it.
+  var daemon: (any ClusterRuntime)? { get }
+
+  /// The path of the file that corosync reads, or would read if it started.
+  var daemonFile: String { get }
+
+  /// Returns true unless a file is known to be as it was when the running corosync started.
+  func hasChangedSinceDaemonStart(_ path: String) -> Bool
+
+  /// Returns the nodes of a file to which corosync has a connected link, whether they are members or
+  /// not; empty if it does not say so at once.
+  func connectedPeers(in file: CorosyncConf.Configuration) -> [NodeID]
+
+  /// Returns false only if the kernel has no route to an address from any address of this machine.
+  func hasRoute(to address: IPAddress) -> Bool
+
+  /// Returns the ctime of a file, which `cp -p` can't preserve; nil if it can't be read.
+  func changeTime(of path: String) -> Duration?
+
+  /// Returns the state with its ``MachineDiagnostics``, whose logs cover `logAge` seconds.
+  func examine(logAge: Double) -> MachineState
+
+  func randomBytes(_ count: Int) -> [UInt8]
+
+  /// Carries out a request about the quorum device; returns its output.
+  func perform(_ task: DeviceTask) throws -> [UInt8]
+
+  func perform(_ task: PacemakerTask) throws -> [UInt8]
+
+  func separationFacts() -> SeparationFacts
+  func perform(_ task: PmxcfsTask) throws
+
+  /// Moves Pacemaker's configuration away; returns the folder that has it, nil if there was none.
+  func putPacemakerAside() throws -> String?
+  func restorePacemaker(from folder: String) throws
 }
 
 typealias AgentCommand = (executable: Executable, arguments: [String])

@@ -52,7 +52,7 @@ extension MachineState {
       isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil,
       knetPlugins: KnetPluginFinder.installed(for: daemon), alwaysEncrypts: alwaysEncrypts,
       logDirectories: NewConfiguration.logDirectoriesHere, csync2: csync2.isEmpty ? nil : csync2,
-      hasFullDisk: hasFullDisk ? true : nil, queryFailure: queryFailure)
+      hasFullDisk: hasFullDisk, queryFailure: queryFailure)
   }
 
   private static func readFile(at path: String) -> (bytes: [UInt8]?, fault: String?) {
@@ -87,17 +87,7 @@ extension MachineState {
     guard let cluster = LocalCluster.ofThisMachine() else { return nil }
     let state = try cluster.state(within: LocalDaemonProcess.askLimit)
     let name = try? cluster.value(of: "totem.cluster_name", within: LocalDaemonProcess.askLimit)
-    let downLinksToMembers = state.links.filter {
-      !$0.isConnected && state.joinedIDs.contains($0.peer)
-    }
-    return CurrentCluster(
-      name: name?.text,
-      node: state.localNode.rawValue, version: state.loadedVersion,
-      members: state.joined.map(\.id.rawValue).sorted(), isQuorate: state.quorum?.isQuorate,
-      halfConnected: Set(downLinksToMembers.map(\.peer.rawValue)).sorted(),
-      downLinks: downLinksToMembers.map {
-        DownLink(peer: $0.peer.rawValue, link: $0.number.rawValue)
-      })
+    return CurrentCluster(name: name?.text, state: state)
   }
 
   /// Returns the reason why no file can be written beside `path`, without writing one.

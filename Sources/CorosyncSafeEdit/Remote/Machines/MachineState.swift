@@ -5,37 +5,34 @@ package import FoundationEssentials
 /// The state of a machine, as jobs, `doctor` and repairs read it.
 ///
 /// The basic facts decide if its corosync starts and joins the others. A machine reports them when
-/// a connection begins, and only they are encoded. The costly parts are ``Fetched`` on request.
+/// a connection begins. The costly parts are ``Fetched`` on request.
 package struct MachineState: Codable, Sendable, Hashable {
   /// The cluster of a running corosync.
   package struct CurrentCluster: Codable, Sendable, Hashable {
     package let name: String?
-    package let node: UInt32
+
+    /// The members, links and votes as the daemon sees them.
+    let state: ClusterState
+
+    package var node: UInt32 { state.localNode.rawValue }
 
     /// The `config_version` that the daemon has loaded; nil if its configuration has none.
-    package let version: UInt64?
+    package var version: UInt64? { state.loadedVersion }
 
     /// The nodeids of the members, including this machine.
-    package let members: [UInt32]
+    package var members: [UInt32] { state.joined.map(\.id.rawValue) }
 
-    /// True if the members have quorum; nil if that is not known.
-    var isQuorate: Bool?
+    /// True if the members have quorum; nil without a quorum provider.
+    var isQuorate: Bool? { state.quorum?.isQuorate }
 
-    /// The members to which a link is not connected; nil means none.
-    var halfConnected: [UInt32]?
-
-    /// The links to these members that are not connected; nil from an earlier build.
-    var downLinks: [DownLink]?
-  }
-
-  /// A link to a member that is not connected.
-  struct DownLink: Codable, Sendable, Hashable {
-    let peer: UInt32
-    let link: UInt8
+    /// The links to members that are not connected.
+    var downLinks: [ClusterState.Link] {
+      state.links.filter { !$0.isConnected && state.joinedIDs.contains($0.peer) }
+    }
   }
 
   /// The machine's part in a job.
-  struct JobFolderState: Sendable, Hashable {
+  struct JobFolderState: Codable, Sendable, Hashable {
     /// The record of an unfinished job; nil if there is none.
     let record: JobRecord?
 
@@ -76,7 +73,7 @@ package struct MachineState: Codable, Sendable, Hashable {
   package let isRunning: Bool
 
   /// The cluster of the running corosync; nil if none answers.
-  package let cluster: CurrentCluster?
+  package var cluster: CurrentCluster?
 
   /// The reason why no file can be written beside ``path``; nil if none was found.
   package let diskFault: String?
@@ -90,8 +87,8 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// The state of Pacemaker; nil if it neither runs nor has a configuration.
   package var pacemaker: PacemakerFacts?
 
-  /// True if the program there was built without the parts that ask corosync; nil means false.
-  var cannotAsk: Bool?
+  /// True if the program there was built without the parts that ask corosync.
+  var cannotAsk = false
 
   /// The path of the copy of this program that made the report; nil if the program is installed.
   var program: String?
@@ -105,14 +102,14 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// The reason why the record of a job can't be read; nil if it was read or does not exist.
   var jobFault: Objection?
 
-  /// True if the machine has the database of pmxcfs; nil from an earlier build.
-  var isOfProxmox: Bool?
+  /// True if the machine has the database of pmxcfs.
+  var isOfProxmox = false
 
   /// The file names of the installed plugins of libknet; nil if they are unknown.
   var knetPlugins: [String]?
 
-  /// True if the machine's corosync encrypts even if the file does not ask for it; nil means false.
-  var alwaysEncrypts: Bool?
+  /// True if the machine's corosync encrypts even if the file does not ask for it.
+  var alwaysEncrypts = false
 
   /// Those of the packages' log directories that exist; nil if they are unknown.
   var logDirectories: [String]?
@@ -120,8 +117,8 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// The groups of csync2 that copy the file or the key; nil if there are none.
   var csync2: [Csync2Group]?
 
-  /// True if no space is left in a directory to which corosync writes; nil means false.
-  var hasFullDisk: Bool?
+  /// True if no space is left in a directory to which corosync writes.
+  var hasFullDisk = false
 
   /// The error for which there is no ``cluster`` although corosync runs; nil if there was none.
   var queryFailure: DaemonQueryFailure?
@@ -142,17 +139,15 @@ package struct MachineState: Codable, Sendable, Hashable {
   var workloads: Fetched<Workloads> = .notAsked
   var dependents: Fetched<DependentUnits> = .notAsked
   var diagnostics: Fetched<MachineDiagnostics> = .notAsked
-
-  private enum CodingKeys: CodingKey {
-    case hostName, addresses, assignedAddresses, unplugged
-    case path, file, keyFile, hasCorosync, isRunning, cluster
-    case diskFault, needsSudo, job, pacemaker, cannotAsk, program, daemonStart, fileFault, jobFault
-    case isOfProxmox, knetPlugins, alwaysEncrypts, logDirectories, csync2, hasFullDisk
-    case queryFailure
-  }
 }
 
 extension MachineState {
+  /// The votes as corosync counts them; nil if none answers, or if it has no quorum provider.
+  var quorum: ClusterState.QuorumState? { cluster?.state.quorum }
+
+  /// True if corosync answers, and counts no votes; false unless the ``diagnostics`` were read.
+  var lacksQuorumProvider: Bool { diagnostics.value != nil && cluster != nil && quorum == nil }
+
   /// The parsed ``addresses``.
   var ipAddresses: [IPAddress] { addresses.compactMap { IPAddress($0) } }
 
@@ -177,7 +172,7 @@ extension MachineState {
   /// The version by whose defaults the machine's files are read.
   ///
   /// Only the development version, `next`, always encrypts.
-  var readingRelease: Release { alwaysEncrypts == true ? .next : .newest }
+  var readingRelease: Release { alwaysEncrypts ? .next : .newest }
 
   func configuration(for release: Release) -> Configuration? {
     file.flatMap { Self.configuration(in: Array($0), release) }
@@ -205,7 +200,7 @@ extension MachineState {
   }
 
   /// True if corosync runs, and the program there can't ask it.
-  var isUnasked: Bool { isRunning && cannotAsk == true }
+  var isUnasked: Bool { isRunning && cannotAsk }
 }
 
 extension Configuration {

@@ -13,6 +13,18 @@ struct RealMachineEnvironment: MachineEnvironment {
   var impatientResolver: Resolver? { .system(within: .milliseconds(250)) }
   var loginFolder: FilePath? { SSHPasswordLogin.folder }
 
+  var isRoot: Bool { geteuid() == 0 }
+
+  func report() -> MachineState { .here() }
+
+  func stateDirectory(at path: FilePath?) throws(StoreError) -> StateDirectory {
+    try StateDirectory(ofThisUserAt: path)
+  }
+
+  func live(path: String?, state: FilePath?, command: String) throws(StoreError) -> StoreAndDaemon {
+    try StoreAndDaemon(path: path, state: state, command: command)
+  }
+
   var daemon: (any ClusterRuntime)? {
     LocalDaemonProcess.find().flatMap { _ in LocalCluster.ofThisMachine() }
   }

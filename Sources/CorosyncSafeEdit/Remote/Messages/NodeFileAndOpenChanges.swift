@@ -1,9 +1,6 @@
 import FoundationEssentials
 
 /// The file of a node, with its record of changes.
-///
-/// This is the snapshot of the change protocol, not a ``MachineState``. It describes the file that
-/// is being changed, and the message has none of the basic facts that every state has.
 struct NodeFileAndOpenChanges: Codable, Hashable, Sendable {
   let file: Data
 
@@ -24,6 +21,12 @@ struct NodeFileAndOpenChanges: Codable, Hashable, Sendable {
 
   /// The unfinished series of changes; nil if there is none.
   var series: ReportedOpenSeries?
+
+  /// True if ``Settle`` may have work: any change or series is on record as open.
+  var hasRecordsToSettle = false
+
+  /// The entry of the last change that has ended with its new content; nil if there is none.
+  var lastKeptChange: String?
 
   /// True if the file is a local copy of the shared file of Proxmox VE.
   var isOfProxmox = false
@@ -51,17 +54,20 @@ struct NodeOpenChange: Codable, Hashable, Sendable {
 
   let isNew: Bool
 
+  /// True if the node has recorded the change as final.
+  var isCommitted = false
+
   /// True if the guard has nothing left to do.
   let isAtRest: Bool
 
-  /// The process that holds the change; nil if the node has an older release of this program.
-  let process: Int32?
+  /// The process that holds the change.
+  let process: Int32
 
   /// The nodeids of the change's nodes that are offline; nil unless the guard waits only for them.
   var offlineNodes: [UInt32]?
 
-  /// True if the shared file of Proxmox VE does not have the node's content yet; nil means false.
-  var isSharedFileDue: Bool?
+  /// True if the shared file of Proxmox VE does not have the node's content yet.
+  var isSharedFileDue = false
 }
 
 /// An unfinished series of changes, as one node reports it.

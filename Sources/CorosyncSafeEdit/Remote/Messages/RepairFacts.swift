@@ -7,20 +7,17 @@ struct RepairFacts: Codable, Hashable, Sendable {
     var keyPaths: Set<String> = []
     var hostNames: Set<String> = []
 
-    /// The `Configuration.nodeIdentifiers` of the files; nil for none.
-    var nodelists: Set<[String]>?
+    /// The `Configuration.nodeIdentifiers` of the files.
+    var nodelists: Set<[String]> = []
 
     /// The addresses to which the machine may need a route; nil for none.
     var routeTargets: Set<String>?
 
-    /// The paths to test; nil for none.
-    var paths: [PathProbe.Ends]?
-
-    /// True if a later request looks up the same names again; nil means false.
+    /// True if a later request looks up the same names again.
     ///
     /// This request then gives up early on a slow name server. Otherwise this machine would wait
     /// for the name server first, and then once more together with the other machines.
-    var isPreliminary: Bool?
+    var isPreliminary = false
   }
 
   struct Key: Codable, Hashable, Sendable {
@@ -45,8 +42,8 @@ struct RepairFacts: Codable, Hashable, Sendable {
     let new: Data
     let result: Result
 
-    /// True if a repair has made it; nil from earlier programs.
-    var isRepair: Bool?
+    /// True if a repair has made it.
+    var isRepair = false
 
     /// The `config_version` of its rollback file if the user has confirmed it without offline nodes.
     var overruledVersion: UInt64?
@@ -64,15 +61,6 @@ struct RepairFacts: Codable, Hashable, Sendable {
     case stalled
   }
 
-  struct Votes: Codable, Hashable, Sendable {
-    let total: UInt32
-    let expected: UInt32
-    let needed: UInt32
-
-    /// The raw value of the quorum device's vote; nil if there is no device.
-    let device: String?
-  }
-
   struct Proxmox: Codable, Hashable, Sendable {
     /// True if pmxcfs is mounted and answers.
     let isMounted: Bool
@@ -81,25 +69,11 @@ struct RepairFacts: Codable, Hashable, Sendable {
     let sharedFile: Data?
   }
 
-  /// The keys that corosync has loaded, written as a file; nil if no corosync answers.
-  var running: Data?
-
-  /// True if corosync has refused its last reload, so that ``running`` may lack keys.
-  var isMapDamaged = false
-
-  /// The settings that corosync is seen to use, if ``isMapDamaged``.
-  ///
-  /// Nil if the map is intact, or if the program there is too old to send them.
-  var observed: ObservedSettings?
+  /// The keys that corosync has loaded; nil if no corosync answers.
+  var running: RunningKeys?
 
   /// The contents of `corosync.conf.bak`, which a running corosync may have loaded.
   var backups: [Data]?
-
-  /// The highest `config_version` that a member of its partition runs; nil if none is known.
-  var highestMemberVersion: UInt64?
-
-  /// The votes as corosync counts them; nil if no corosync answers, or if it has no votequorum.
-  var votes: Votes?
 
   /// Those of the requested key files that corosync could use, by their paths.
   var keys: [String: Key] = [:]
@@ -116,10 +90,7 @@ struct RepairFacts: Codable, Hashable, Sendable {
   /// The addresses that corosync uses, by nodeid and link; nil unless it has loaded host names.
   var addressesInUse: [Int: [Int: String]]?
 
-  /// The results of the requested paths, in their order; nil from earlier programs.
-  var probes: [PathProbe.Result]?
-
-  /// Those of the requested addresses to which it has no route; nil from earlier programs.
+  /// Those of the requested addresses to which it has no route; nil if none were requested.
   var unroutable: [String]?
 
   /// The last changes of the file, newest first.

@@ -16,6 +16,16 @@ struct MachineToReach: Sendable {
   /// The node that the machine must be if it is asked as a machine; nil if any may answer.
   var identity: ExpectedNodeIdentity?
 
+  /// True if its corosync is a member, so that its first address will probably answer.
+  var isMember = false
+
+  /// The same machine, known to be a member.
+  var ofMember: MachineToReach {
+    var destination = self
+    destination.isMember = true
+    return destination
+  }
+
   func asked(as role: AgentRole) -> MachineToReach {
     var destination = self
     destination.role = role

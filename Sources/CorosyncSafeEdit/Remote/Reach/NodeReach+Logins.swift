@@ -23,7 +23,7 @@ extension NodeReach {
     var awaited: String {
       guard case .success(let connection)? = running.first else { return destination.label }
       let isThisMachine = connection.target == nil
-      return isThisMachine ? NodeTask.awaitedLocalState : destination.label
+      return isThisMachine ? AwaitedReply.localState : destination.label
     }
   }
 
@@ -64,14 +64,14 @@ extension NodeReach {
     inParts(destinations) { attempts(by: plan(for: $0, .optional)) }
   }
 
-  /// Starts the program on machines without which the command can go on, at all addresses at once.
+  /// Starts the program on machines without which the command can go on.
   func answers(of destinations: [MachineToReach]) -> [Connecting] {
-    inParts(destinations) { attempts(by: plan(for: $0, .optionalAtOnce)) }
+    inParts(destinations) { attempts(by: optionalPlan(for: $0)) }
   }
 
-  /// Begins to log in at all addresses of a machine, without asking the user for a password.
+  /// Begins to log in on a machine, without asking the user for a password.
   func beginLogin(on destination: MachineToReach) -> PendingLogin {
-    PendingLogin(attempts: attempts(by: plan(for: destination, .optionalAtOnce)))
+    PendingLogin(attempts: attempts(by: optionalPlan(for: destination)))
   }
 
   /// Waits for the end of logins; returns the results in their order.
@@ -102,6 +102,11 @@ extension NodeReach {
       destination, need, folder: machine.loginFolder, isInteractive: isInteractive)
     plan.memory = (hungLogins, machine.clock)
     return plan
+  }
+
+  /// A machine that is no member may have lost any of its addresses, so all are tried at once.
+  private func optionalPlan(for destination: MachineToReach) -> SSHLoginAttemptOrder {
+    plan(for: destination, destination.isMember ? .optional : .optionalAtOnce)
   }
 
   private func attempts(by plan: SSHLoginAttemptOrder) -> AttemptsToOneMachine {

@@ -53,7 +53,7 @@ extension NodeReach {
     case .failure(let failure): return .failure(UnreachableNode(destination, failure))
     case .success(let connection):
       guard let report = connection.machine else {
-        let failure = NodeConnection.Failure(reason: NodeAnswer.makesNoSense)
+        let failure = NodeConnection.Failure(reason: "it sent no report")
         return .failure(UnreachableNode(destination, failure))
       }
       return .success(ReachedMachine(report: report, connection: connection))

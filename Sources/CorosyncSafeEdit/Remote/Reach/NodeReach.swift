@@ -85,6 +85,22 @@ public struct NodeReach: Sendable {
     }
   }
 
+  /// Returns the connections that are kept to nodes with these labels; they stay kept.
+  func keptConnections(to labels: [String]) -> [NodeConnection] {
+    labels.compactMap(pool.connection)
+  }
+
+  /// Returns the machines of those nodes to which a connection is kept, by their labels.
+  func keptMachines(among labels: [String]) -> [String: ReachedMachine] {
+    var machines: [String: ReachedMachine] = [:]
+    for (node, answer) in keptConnections(to: labels).ask(Read(.machine)) {
+      machines[node.label] = answer[\.machine].reply.map {
+        ReachedMachine(report: $0, connection: node)
+      }
+    }
+    return machines
+  }
+
   /// Keeps connections on which no change is open for their next use.
   func keep(_ group: [NodeConnection]) { pool.put(group) }
 

@@ -7,8 +7,8 @@ extension ReachedMachine {
   func endpoints(of node: NodeID, at addresses: AddressTable) -> [LinkEndpoint] {
     // A machine without the details of its addresses has none of its interfaces either.
     guard report.assignedAddresses != nil else { return [] }
-    let task = MachineTask.readEndpoints(LinkEndpoint.Request.all(for: node, in: addresses))
-    return (try? [self].values([LinkEndpoint].self, of: task, in: nil).first?.get()) ?? []
+    return (try? ask(ReadEndpoints(requests: LinkEndpoint.Request.all(for: node, in: addresses))))
+      ?? []
   }
 }
 

@@ -1,6 +1,5 @@
 import CorosyncConf
 import CorosyncStore
-import FoundationEssentials
 
 /// A machine that carries out requests, whatever cluster it is in: this one or one that ssh has
 /// reached.
@@ -26,58 +25,45 @@ package struct ReachedMachine: Sendable {
     connection.target?.line(report.line(command)) ?? report.line(command)
   }
 
-  /// Sends a request, and returns the answer; throws if it is refused.
-  func answer(to task: NodeTask) throws(Objection) -> NodeAnswer {
-    try [self].answers(to: task)[0].get()
+  /// Sends a request, and returns the reply; throws if it is refused.
+  @discardableResult
+  func ask<Request: NodeRequest>(_ request: Request) throws(Objection) -> Request.Reply {
+    try [self].ask(request)[0].get()
+  }
+
+  /// Returns the current state of the machine; throws if it can't be asked.
+  func state(_ request: Read = Read(.job)) throws(Objection) -> MachineState {
+    try ask(request).machine.result(of: label).get()
   }
 }
 
 extension [ReachedMachine] {
-  /// Sends a request to all machines at the same time; returns the answers in their order.
-  func answers(to task: NodeTask) -> [Result<NodeAnswer, Objection>] {
-    map(\.connection).ask(task, within: task.limit).map { node, answer in
-      guard let refusal = answer.refusal else { return .success(answer) }
-      return .failure(Objection(node: node.label, message: printable(refusal)))
+  /// Sends a request to all machines at the same time; returns the replies in their order.
+  ///
+  /// `job` is the job that asks; a machine refuses it if another program has taken the job over.
+  func ask<Request: NodeRequest>(_ request: Request, in job: JobRecord.Run? = nil)
+    -> [Result<Request.Reply, Objection>]
+  {
+    map(\.connection).ask(request, in: job).map { node, answer in
+      answer.mapError { Objection(node: node.label, message: printable($0.description)) }
     }
   }
 
-  /// Sends a request that returns JSON to all machines, and decodes the answers.
-  func values<Value: Decodable>(
-    _ type: Value.Type, of task: MachineTask, in run: JobRecord.Run?
+  /// Returns one part of each machine's state, or the reason why it can't be read.
+  func read<Value>(
+    _ part: KeyPath<NodeState, Fetched<Value>>, by request: Read, in job: JobRecord.Run? = nil
   ) -> [Result<Value, Objection>] {
-    decodedAnswers(to: task, in: run) { answer -> Value? in
-      guard case .output(let data) = answer else { return nil }
-      return try? JSONReader.decode(type, from: data)
+    zip(self, ask(request, in: job)).map { machine, state in
+      state.flatMap { $0[keyPath: part].result(of: machine.label) }
     }
   }
 
-  /// Sends a request to all machines; an answer for which `decode` returns nil is a failure.
-  func decodedAnswers<Value>(
-    to task: MachineTask, in run: JobRecord.Run?, _ decode: (NodeAnswer) -> Value?
-  ) -> [Result<Value, Objection>] {
-    zip(self, answers(to: .machine(task, of: run))).map { machine, result in
-      result.flatMap { answer in
-        if let value = decode(answer) { return .success(value) }
-        return .failure(Objection(node: machine.label, message: NodeAnswer.makesNoSense))
-      }
-    }
-  }
-}
-
-extension NodeTask {
-  /// The time limit for the answer of a machine.
-  fileprivate var limit: Duration {
-    switch self {
-    case .machine(.service(let service, let action), _):
-      SystemService.answerLimit + .seconds(service.extraSeconds(for: action))
-    case .machine(.restoreFiles, _), .machine(.device, _), .machine(.pacemaker, _):
-      SystemService.answerLimit
-    case .machine(.separation(.backUp), _): SystemService.answerLimit
-    case .machine(.separation(.standAlone), _): SystemService.answerLimit * 3
-    case .machine(.examine, _): .seconds(90)
-    case .machine(.repair(.replaceSharedFile), _): Pmxcfs.lockLifetime + .seconds(30)
-    case .machine(.changeMembers(let change), _): change.answerLimit
-    default: .seconds(60)
+  /// Returns the current state of each machine, or the reason why it can't be asked.
+  func states(_ request: Read = Read(.job), in job: JobRecord.Run? = nil)
+    -> [Result<MachineState, Objection>]
+  {
+    zip(self, read(\.machine, by: request, in: job)).map { machine, state in
+      state.map { $0.namingFailures(after: machine.label) }
     }
   }
 }

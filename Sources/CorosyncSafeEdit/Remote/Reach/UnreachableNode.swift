@@ -44,6 +44,9 @@ public struct UnreachableNode: Error, Hashable, CustomStringConvertible {
   /// True if the program there has reported that pmxcfs does not respond.
   var isPmxcfsDead = false
 
+  /// True if the program there has another version of the protocol.
+  var hasOtherProtocol = false
+
   /// The targets that were tried, if ssh has connected to none of them; otherwise empty.
   var tried: [SSHTarget] = []
 
@@ -155,6 +158,7 @@ extension UnreachableNode {
     isPortClosed = failure.isPortClosed
     isUnresolved = failure.isUnresolved
     isPmxcfsDead = failure.isPmxcfsDead
+    hasOtherProtocol = failure.hasOtherProtocol
     showsLife = failure.isSignOfLife
     switch failure.kind {
     case .machine:

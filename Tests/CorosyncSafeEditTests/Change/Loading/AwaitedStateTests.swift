@@ -26,9 +26,9 @@ struct AwaitedStateTests {
 
   @Test func `this node is never named as the cause`() {
     #expect(AwaitedState(checksOf: content, before: nil, on: nil) == nil)
-    #expect(NodeTask.reload().awaited(from: nil) == "corosync to reload")
-    #expect(NodeTask.reload().awaited(from: "dos") == "corosync to reload on dos")
-    #expect(NodeTask.close.awaited(from: nil) == nil)
-    #expect(NodeTask.close.awaited(from: "dos") == "dos")
+    #expect(ReloadMembers(written: []).awaited.words(for: nil) == "corosync to reload")
+    #expect(ReloadMembers(written: []).awaited.words(for: "dos") == "corosync to reload on dos")
+    #expect(CloseChange().awaited.words(for: nil) == nil)
+    #expect(CloseChange().awaited.words(for: "dos") == "dos")
   }
 }

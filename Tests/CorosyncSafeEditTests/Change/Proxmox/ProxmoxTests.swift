@@ -262,6 +262,15 @@ import Testing
     #expect(try CommandFile.text(String(kept)) == theirs)
   }
 
+  @Test func `an edited copy with the same version is saved too`() throws {
+    let bench = try TwinBench(onPmxcfs: true)
+    let theirs = TwinBench.old + "totem {\n"
+    try pmxcfs(bench).change { $0.others[2] = Array(theirs.utf8) }
+    let warning = try #require(try bench.setToken().warnings.first)
+    let kept = try #require(warning.split(separator: " ").last)
+    #expect(try CommandFile.text(String(kept)) == theirs, "\(warning)")
+  }
+
   @Test func aNewerCopyThatAppearsMeanwhileIsNamedAndOvertakenByTheWayBack() throws {
     let bench = try TwinBench(onPmxcfs: true)
     let pmxcfs = try pmxcfs(bench)

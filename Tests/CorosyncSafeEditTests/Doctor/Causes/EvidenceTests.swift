@@ -57,9 +57,8 @@ struct EvidenceTests {
     var answers = Answers()
     for id: UInt32 in 1...3 {
       answers.states[id] = DoctorTests.state(id, members: [id])
-      answers.states[id]?.daemon = .init(
-        quorum: .init(
-          isQuorate: false, votes: 1, expected: 3, needed: 2, waitsForAll: false, device: nil))
+      answers.states[id]?.quorum = .init(
+        isQuorate: false, totalVotes: 1, expectedVotes: 3, quorum: 2)
       answers.states[id]?.eventLog.events = [
         LogEvent(time: 1000 - seconds, kind: .linkUp, nodes: [id % 3 + 1], link: 0)
       ]

@@ -38,9 +38,7 @@ struct LateFaultCheckTests {
   @Test(arguments: [true, false])
   func `a registered device that the file lacks is noted`(isRegistered: Bool) {
     var machine = DoctorTests.state(3)
-    var quorum = machine.daemon?.quorum
-    quorum?.hasIdleDevice = isRegistered
-    machine.daemon = .init(quorum: quorum)
+    machine.hasIdleDevice = isRegistered
     #expect(causes(machine).contains(.deviceLeftOver) == isRegistered)
   }
 }

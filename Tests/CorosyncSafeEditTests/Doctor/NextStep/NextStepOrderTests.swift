@@ -21,14 +21,14 @@ struct NextStepOrderTests {
   @Test(arguments: [true, false])
   func `a repair comes before a restart`(hasOtherKey: Bool) {
     var tres = DoctorTests.state(3, key: hasOtherKey ? "b" : "a")
-    tres.daemon = MachineDiagnostics.QuorumOfDaemon(quorum: nil)
+    tres.quorum = nil
     let command = hasOtherKey ? "doctor --fix" : "restart --if-needed"
     #expect(commands(for: tres) == ["corosync-edit \(command)"])
   }
 
   @Test func `no restart is advised that a lockspace would refuse`() {
     var tres = DoctorTests.state(3)
-    tres.daemon = MachineDiagnostics.QuorumOfDaemon(quorum: nil)
+    tres.quorum = nil
     var workloads = Workloads()
     workloads.lockspaces = ["gfs"]
     tres.report.workloads = .known(workloads)
@@ -39,7 +39,7 @@ struct NextStepOrderTests {
 
   @Test func `no restart is advised for a corosync that systemd has not started`() {
     var tres = DoctorTests.state(3)
-    tres.daemon = MachineDiagnostics.QuorumOfDaemon(quorum: nil)
+    tres.quorum = nil
     tres.services?["corosync"]?.active = "failed"
     #expect(commands(for: tres).isEmpty)
   }

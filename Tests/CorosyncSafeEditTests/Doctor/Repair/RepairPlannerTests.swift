@@ -78,12 +78,11 @@ struct RepairPlannerTests {
         state.diagnostics = .known(diagnostics)
       }
       var facts = RepairFacts()
-      facts.running = running.map { Data($0.utf8) }
+      facts.running = running.map {
+        RunningKeys(file: Data($0.utf8), isDamaged: observed != nil, observed: observed)
+      }
       facts.keys[Configuration.usualKeyPath] = .init(
         checksum: key, isInUse: running != nil && !isKeyTouched)
-      facts.isMapDamaged = observed != nil
-      facts.observed = observed
-      facts.votes = .init(total: UInt32(members.count), expected: 3, needed: 2, device: nil)
       facts.names = names
       facts.openChange = openChange
       facts.changes = changes

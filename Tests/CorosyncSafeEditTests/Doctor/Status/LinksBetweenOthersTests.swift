@@ -22,20 +22,13 @@ struct LinksBetweenOthersTests {
   }
 
   private static let dos = MachineState.CurrentCluster(
-    name: nil, node: 2, version: nil, members: [1, 2, 3], halfConnected: [3],
-    downLinks: [.init(peer: 3, link: 0)])
+    name: nil, node: 2, version: nil, members: [1, 2, 3],
+    links: [.init(peer: NodeID(rawValue: 3), number: .lowest, isConnected: false)])
 
   @Test func `one end is enough to know a link`() {
     let links = Self.links([2: Self.dos])
     #expect(links.problems.map(\.description) == ["dos: link 0 to tres is not connected"])
     #expect(links.unchecked.isEmpty)
-  }
-
-  @Test func `an earlier build reports only the peer`() {
-    var dos = Self.dos
-    dos.downLinks = nil
-    let problems = Self.links([2: dos]).problems
-    #expect(problems.map(\.description) == ["dos: a link to tres is not connected"])
   }
 
   @Test func `links without an answer from either end are named`() {

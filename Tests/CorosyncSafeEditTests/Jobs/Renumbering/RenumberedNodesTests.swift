@@ -34,7 +34,7 @@ struct RenumberedNodesTests {
         needsSudo: false)
       state.pacemaker = pacemaker
       var facts = RepairFacts()
-      if isRunning { facts.running = Data(file.document.bytes) }
+      if isRunning { facts.running = RunningKeys(file: Data(file.document.bytes)) }
       var machine = SurveyedMachine(state, facts)
       machine.label = file.node(NodeID(rawValue: id))?.label ?? hostName
       machine.kinship = .own

@@ -1,40 +1,54 @@
-import CorosyncStore
-import FoundationEssentials
 import TestSupport
 import Testing
 
 @testable import CorosyncSafeEdit
 
-/// The nodes of a cluster may run different releases, so their messages keep their encoded form.
+/// Two programs with the same version of the protocol must mean the same by each message.
 struct MessageFormatTests {
-  private static let types: [any (Codable & Sendable).Type] = [
-    NodeGreeting.self, NodeTaskEnvelope.self, NodeAnswerEnvelope.self,
-    // The output of the tasks of machines.
-    DependentUnits.self, DoctorMachineState.self, JoinProgress.self, MachineState.self,
-    MemberChange.Progress.self, PacemakerForecast.self, PacemakerNodeAttribute.self,
-    PacemakerSnapshot.self, PendingRestart.self, PortableFileAccess.self, RepairFacts.self,
-    NameLookups.self, SeparationBackup.self, SeparationFacts.self, Workloads.self,
-    // Parts with many cases, for each of which the whole message would be repeated.
-    FirewallTool.self, InitSystem.self, LogEvent.self, MachineTask.self, ObservedSettings.self,
-    PacketFilterEvidence.self, PathSample.self, RepairTask.self, LinkEndpoint.self,
-  ]
+  private static let record = "Tests/Promises/messages.txt"
 
-  /// This fails if a case or a field is renamed or removed, or if a new field is not optional.
-  @Test func `every recorded message is read, and written again in the same form`() throws {
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-    var names: Set<Substring> = []
-    for line in try Repository.lines("Tests/Promises/messages.txt") where !line.isEmpty {
-      let name = line.prefix { $0 != " " }
-      let json = line.dropFirst(name.count + 1)
-      guard let type = Self.types.first(where: { "\($0)" == name }) else {
-        Issue.record("\(name) is not in the list of types")
-        continue
-      }
-      let message = try JSONReader.decode(type, from: Array(json.utf8))
-      #expect(String(decoding: try encoder.encode(message), as: UTF8.self) == json, "\(name)")
-      names.insert(name)
+  private static func types<Request: ServedRequest>(of _: Request.Type) -> [Any.Type] {
+    [Request.self, Request.Reply.self]
+  }
+
+  /// The version, and the layout of each type that any message contains.
+  private static var description: [String] {
+    let envelopes: [Any.Type] = [
+      Greeting.self, RequestEnvelope<Settle>.self, ReplyEnvelope<Done>.self,
+    ]
+    // Pacemaker's tasks answer with the JSON of these.
+    let outputs: [Any.Type] = [PacemakerForecast.self, PacemakerNodeAttribute.self]
+    let kinds = ReceivedEnvelope.kinds
+    let replies = kinds.map {
+      types(of: $0).map { TypeLayout.name(of: $0) }.joined(separator: " -> ")
     }
-    #expect(names.count == Self.types.count)
+    let all = envelopes + outputs + kinds.flatMap { types(of: $0) }
+    return ["protocol \(NodeProtocol.version)"] + replies.sorted()
+      + TypeLayout.lines(reachableFrom: all)
+  }
+
+  /// With COROSYNC_EDIT_REWRITE=1 the test writes the record anew, if the version was raised.
+  @Test func `no message changes unless the version does`() throws {
+    let recorded = try Repository.lines(Self.record).map(String.init).filter { !$0.isEmpty }
+    let current = Self.description
+    if recorded.first == current.first {
+      let changes = Set(recorded).symmetricDifference(current).sorted()
+      #expect(changes == [], "raise NodeProtocol.version")
+    } else {
+      try GoldenFile(path: Repository.path(Self.record), variable: "COROSYNC_EDIT_REWRITE")
+        .expect(current.joined(separator: "\n") + "\n")
+    }
+  }
+
+  @Test func `an optional field or a case deep inside changes the layout`() {
+    struct Message { var parts: [String: Part?] }
+    enum Part {
+      case file(path: String, Note)
+      case key
+    }
+    struct Note { var text: String? }
+    let lines = TypeLayout.lines(reachableFrom: [Message.self]).map { $0.drop { $0 != ":" } }
+    #expect(lines.count == 3 && lines.contains(": text Optional<String>"), "\(lines)")
+    #expect(lines.contains { $0.hasPrefix(": file (path: String, ") && $0.hasSuffix("; key") })
   }
 }

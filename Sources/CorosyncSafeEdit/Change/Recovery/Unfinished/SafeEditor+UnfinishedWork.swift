@@ -29,15 +29,17 @@ extension SafeEditor {
     return work
   }
 
-  /// Returns the name of an open change on which neither its program nor a guard is working.
-  func unattendedChange() throws(SafeEditError) -> String? {
+  /// Returns nil if no change is open, or if its program or a guard is working on it.
+  func unattendedChange() throws(SafeEditError) -> UnattendedEntry? {
     let journal = store.journal
     guard let entry = try rethrowing(store.openEntries()).first,
       try !rethrowing(journal.isHeldOrTakenOver(entry, clock: clock)),
       // Its program may have closed it since.
       try rethrowing(journal.entry(entry.id)).isOpen
     else { return nil }
-    return store.name(ofChange: entry.id)
+    // The user knows a rollback by the change that it undoes.
+    let id = entry.change.undoes ?? entry.id
+    return UnattendedEntry(entry: id.description, name: store.name(ofChange: id))
   }
 
   /// Describes a change that waits for confirmation, or whose rollback is held.

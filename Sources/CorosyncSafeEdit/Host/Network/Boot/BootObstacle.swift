@@ -14,10 +14,6 @@ struct BootObstacle: Codable, Hashable, Sendable {
     case disabled(by: String, correction: String)
     case wrongSuffix(expected: String)
     case backupName
-  }
-
-  /// A more exact reason; it is an optional field, so that earlier versions can read the message.
-  enum Detail: Codable, Hashable, Sendable {
     case autoLineBelowStanza(interface: String)
 
     /// A bridge or bond does not exist before it is started, so no hotplug event starts it.
@@ -34,12 +30,10 @@ struct BootObstacle: Codable, Hashable, Sendable {
   /// The file that has the address.
   let file: String
   let reason: Reason
-  var detail: Detail?
 
   /// The obstacle as one clause, in which "it" is the address.
   var text: String {
     let file = escaped(file)
-    if let detail { return detail.text(about: file) }
     return switch reason {
     case .noAutoLine(let interface): "\(escaped(interface)) has no auto line in \(file)"
     case .missingInterface(let interface):
@@ -49,43 +43,6 @@ struct BootObstacle: Codable, Hashable, Sendable {
     case .wrongSuffix(let suffix):
       "\(file) is ignored because its name does not end in \(escaped(suffix))"
     case .backupName: "\(file) is ignored because of its name"
-    }
-  }
-
-  /// The way to remove the obstacle, as one clause.
-  var advice: String {
-    let file = escaped(file)
-    if let detail { return detail.advice(about: file) }
-    return switch reason {
-    case .noAutoLine(let interface): "add the line \"auto \(escaped(interface))\" to \(file)"
-    case .missingInterface: "correct the name of the interface in \(file)"
-    case .pendingReplacement: "add the address to \(file).new"
-    case .disabled(_, let correction): "set \(escaped(correction)) in \(file)"
-    case .wrongSuffix, .backupName: "add the address to a file that is read at boot"
-    }
-  }
-}
-
-extension BootObstacle {
-  init(file: String, detail: Detail) {
-    self.init(file: file, reason: detail.nearestReason, detail: detail)
-  }
-}
-
-extension BootObstacle.Detail {
-  fileprivate var nearestReason: BootObstacle.Reason {
-    switch self {
-    case .autoLineBelowStanza(let name), .onlyHotplug(let name): .noAutoLine(interface: name)
-    case .nameInSourceDirectory, .matchedEarlier: .backupName
-    case .commentAfterAddress: .disabled(by: "a comment after it", correction: "only the address")
-    case .noStartMode: .disabled(by: "no STARTMODE", correction: "STARTMODE=auto")
-    case .readableByOthers: .disabled(by: "too wide permissions", correction: "mode 0600")
-    }
-  }
-
-  /// `file` is escaped already.
-  fileprivate func text(about file: String) -> String {
-    switch self {
     case .autoLineBelowStanza(let name):
       "the auto line of \(escaped(name)) comes after its stanza in \(file), where ifupdown2 ignores it"
     case .onlyHotplug(let name):
@@ -100,9 +57,15 @@ extension BootObstacle.Detail {
     }
   }
 
-  /// `file` is escaped already.
-  fileprivate func advice(about file: String) -> String {
-    switch self {
+  /// The way to remove the obstacle, as one clause.
+  var advice: String {
+    let file = escaped(file)
+    return switch reason {
+    case .noAutoLine(let interface): "add the line \"auto \(escaped(interface))\" to \(file)"
+    case .missingInterface: "correct the name of the interface in \(file)"
+    case .pendingReplacement: "add the address to \(file).new"
+    case .disabled(_, let correction): "set \(escaped(correction)) in \(file)"
+    case .wrongSuffix, .backupName: "add the address to a file that is read at boot"
     case .autoLineBelowStanza(let name):
       "put the line \"auto \(escaped(name))\" above its stanza in \(file)"
     case .onlyHotplug(let name):

@@ -93,7 +93,7 @@ struct IfupdownFilter {
     }
     return read
       + skippedStanzas.flatMap { stanza in
-        let obstacle = BootObstacle(file: stanza.file.string, detail: .nameInSourceDirectory)
+        let obstacle = BootObstacle(file: stanza.file.string, reason: .nameInSourceDirectory)
         return passages(of: stanza, in: place, obstacle: obstacle)
       }
   }
@@ -106,7 +106,7 @@ struct IfupdownFilter {
     }
     let usesDHCP =
       stanza.interface != nil && stanza.head.dropFirst(2).starts(with: ["inet", "dhcp"])
-    let comment = BootObstacle(file: stanza.file.string, detail: .commentAfterAddress)
+    let comment = BootObstacle(file: stanza.file.string, reason: .commentAfterAddress)
     return [
       Passage(
         place: place.string, lines: stanza.lines.filter { !isSpoiled($0) }.map(\.text),
@@ -123,10 +123,10 @@ struct IfupdownFilter {
   private func obstacleToStart(of name: Substring, in file: String) -> BootObstacle {
     let keywords = startKeywords[name] ?? []
     if keywords.contains("auto") {
-      return BootObstacle(file: file, detail: .autoLineBelowStanza(interface: String(name)))
+      return BootObstacle(file: file, reason: .autoLineBelowStanza(interface: String(name)))
     }
     if keywords.contains("allow-hotplug"), isBridgeOrBond(name) {
-      return BootObstacle(file: file, detail: .onlyHotplug(interface: String(name)))
+      return BootObstacle(file: file, reason: .onlyHotplug(interface: String(name)))
     }
     return BootObstacle(file: file, reason: .noAutoLine(interface: String(name)))
   }

@@ -99,7 +99,7 @@ struct ProfileFilter {
       let isStartedByPort = settings.values(of: Self.nameKeys).contains(where: controllers.contains)
       let inSettings = isStartedByPort ? nil : obstacle(in: settings, of: file)
       let ofEarlierFile = shadowed[file.path].map { earlier in
-        BootObstacle(file: file.path.string, detail: .matchedEarlier(by: earlier))
+        BootObstacle(file: file.path.string, reason: .matchedEarlier(by: earlier))
       }
       return ConfiguredAddresses.Passage(
         place: place, lines: file.lines,
@@ -118,7 +118,7 @@ struct ProfileFilter {
       return BootObstacle(file: path, reason: .backupName)
     }
     let isExposed = needsPrivateFiles && !file.isPrivate
-    return isExposed ? BootObstacle(file: path, detail: .readableByOthers) : nil
+    return isExposed ? BootObstacle(file: path, reason: .readableByOthers) : nil
   }
 
   /// Returns the setting for which a profile does not start at boot; nil if it has none.
@@ -130,7 +130,7 @@ struct ProfileFilter {
     }
     guard needsStartMode, file.name.hasPrefix("ifcfg-") else { return nil }
     let hasStartMode = !settings.values(of: ["STARTMODE"]).isEmpty
-    return hasStartMode ? nil : BootObstacle(file: path, detail: .noStartMode)
+    return hasStartMode ? nil : BootObstacle(file: path, reason: .noStartMode)
   }
 }
 
