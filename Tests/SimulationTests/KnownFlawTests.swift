@@ -3,26 +3,30 @@ import Testing
 
 /// The flaws of the product that new seeds keep finding; a test fails when its flaw is gone.
 @Suite(.slowInDebugBuild) struct KnownFlawTests {
-  private func expectHarmless(_ flaw: Comment, in cluster: BrokenCluster) {
-    let result = RepairSimulation.run(cluster, allowsFaults: false, results: KnownResults())
+  private func expectHarmless(_ flaw: Comment, in cluster: BrokenCluster, desk: Int) {
+    let result = RepairSimulation.run(
+      cluster, allowsFaults: false, desk: desk, results: KnownResults())
     let kinds = result.failures.map(\.kind)
     #expect(!kinds.contains(where: RepairTally.isHarm))
     withKnownIssue(flaw) { #expect(kinds == []) }
   }
 
   @Test func `a filter is named before a key that can't be fetched`() {
-    let cluster = BrokenCluster(nodes: 3, seed: 7_700_000_719) { cluster in
+    let cluster = BrokenCluster(nodes: 3, seed: 1) { cluster in
       cluster.machines[0].hasSSH = false
       cluster.machines[1].hasSSH = false
       cluster.machines[1].runs = nil
       cluster.machines[2].key = .missing
-      cluster.filters = [.init(source: 0, target: 2, passesPings: true)]
+      cluster.machines[1].links = [.cableCut]
+      cluster.filters = [.init(source: 0, target: 2, passesPings: false)]
     }
-    expectHarmless("the key is named first, because no filter is measured without ssh", in: cluster)
+    expectHarmless(
+      "the key is named first, because no filter is measured without ssh", in: cluster, desk: 2)
   }
 
   @Test func `a link that a node has dropped is no filtered port`() {
-    let cluster = BrokenCluster(nodes: 3, links: 2, seed: 7_700_004_788) { cluster in
+    let cluster = BrokenCluster(nodes: 3, links: 2, seed: 1) { cluster in
+      cluster.hasVersions = false
       cluster.machines[0].file = .example
       cluster.machines[0].runs = .example
       cluster.machines[0].wasRestarted = true
@@ -31,7 +35,7 @@ import Testing
       cluster.machines[2].file = .fewerLinks
       cluster.machines[2].runs = .fewerLinks
     }
-    expectHarmless("a filter is blamed, since ssh can't ask the node", in: cluster)
+    expectHarmless("a filter is blamed, since ssh can't ask the node", in: cluster, desk: 1)
   }
 
   @Test func `a machine without a file advises no repair that is refused`() throws {

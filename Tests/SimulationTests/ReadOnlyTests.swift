@@ -31,7 +31,8 @@ import Testing
 
   /// The commands that have no dry run, or that never ask another node.
   private static let others: Set = [
-    "agent", "guard", "confirm", "create", "cmap", "report", "lint", "diff", "fmt", "convert",
+    "agent", "guard", "relay", "confirm", "create", "cmap", "report", "lint", "diff", "fmt",
+    "convert",
     "explain", "schema", "lsp",
   ]
 
@@ -39,7 +40,7 @@ import Testing
   private static let killed = [
     "set totem.token 5000", "set totem.token 5000 --here",
     "set totem.token 5000 --confirm-within 10s", "link move 0 \(network)", "key renew",
-    "node remove node3 --stop", "set totem.crypto_cipher aes128",
+    "set totem.crypto_cipher aes128",
   ]
 
   @Test func `no command is left out`() {

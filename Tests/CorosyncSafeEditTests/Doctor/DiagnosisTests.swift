@@ -281,7 +281,8 @@ struct DiagnosisTests {
       answers.states[id]?.report = MachineState(
         hostName: old.hostName, addresses: ["10.7.0.\(id)"], unplugged: [], path: old.path,
         file: Data(text.utf8), keyFile: old.keyFile, hasCorosync: true, isRunning: true,
-        cluster: .init(name: "demo", node: id, version: 7, members: [id]), diskFault: nil,
+        cluster: .init(name: "demo", node: id, version: 7, members: [id], isQuorate: false),
+        diskFault: nil,
         needsSudo: false)
     }
     let command = isCorrected ? "doctor --fix" : "link move 0 --network 10.7.0.0/24"

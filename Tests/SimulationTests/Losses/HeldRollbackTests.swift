@@ -5,11 +5,11 @@ import Testing
 @Suite(.slowInDebugBuild) struct HeldRollbackTests {
   /// Returns the course of a run that has violated no condition, and needed only these excuses.
   private func run(
-    _ scenario: FailureScenario, excusing excuses: Set<Excuse> = [],
+    _ scenario: FailureScenario, seed: UInt64 = 1, excusing excuses: Set<Excuse> = [],
     sourceLocation: SourceLocation = #_sourceLocation
   ) -> FailureSimulation.Course {
     let (result, course) = FailureSimulation.run(
-      scenario, seed: 1, tellsStory: SimulatedRuns.chosen != nil)
+      scenario, seed: seed, tellsStory: SimulatedRuns.chosen != nil)
     for line in result.story { print(line) }
     #expect(result.failures == [], sourceLocation: sourceLocation)
     #expect(result.excuses.subtracting(excuses) == [], sourceLocation: sourceLocation)
@@ -28,9 +28,10 @@ import Testing
     let scenario = FailureScenario(
       work: .addLink, machines: 3, failure: .network(0), moment: .afterLoad(count: 1, delay: 0),
       isOnPmxcfs: true)
-    let course = run(scenario, excusing: [.noLink])
-    #expect(course.told == .verified)
-    #expect(keeps(scenario, in: course.duringFailure))
+    // If the new link takes longer to connect than the token, the change fails, and is held.
+    let courses = (1...4).map { run(scenario, seed: $0, excusing: [.noLink]) }
+    #expect(courses.contains { $0.told == .verified })
+    #expect(courses.allSatisfy { keeps(scenario, in: $0.duringFailure) })
   }
 
   @Test(arguments: [FailureScenario.Reaction.nothing, .rollsBack])

@@ -80,7 +80,7 @@ final class RepairSimulation: Sendable {
 
   /// Makes a run; the same cluster always leads to the same one.
   static func run(
-    _ cluster: BrokenCluster, tellsStory: Bool = false, allowsFaults: Bool = true,
+    _ cluster: BrokenCluster, tellsStory: Bool = false, allowsFaults: Bool = true, desk: Int? = nil,
     results: KnownResults
   ) -> Result {
     func play(isReversed: Bool, _ body: (RepairSimulation) -> Void) -> RepairSimulation {
@@ -95,7 +95,7 @@ final class RepairSimulation: Sendable {
       }
       return run
     }
-    let run = play(isReversed: false) { $0.repairAndJudge(allowsFaults: allowsFaults) }
+    let run = play(isReversed: false) { $0.repairAndJudge(from: desk, allowsFaults: allowsFaults) }
     if let decision = run.result.withLock({ $0.decision }) {
       _ = play(isReversed: true) { twin in
         twin.world.state.withLock { $0.oversleep = .seconds(2) }
@@ -120,8 +120,8 @@ final class RepairSimulation: Sendable {
     simulation = Simulation(world: world)
   }
 
-  private func repairAndJudge(allowsFaults: Bool) {
-    guard let desk = chooseDesk() else { return }
+  private func repairAndJudge(from chosen: Int?, allowsFaults: Bool) {
+    guard let desk = chosen ?? chooseDesk() else { return }
     let before = RepairInventory(state)
     let prospects = RepairProspects(state, from: desk)
     let faults = world.state.withLock { state in

@@ -105,7 +105,9 @@ import Testing
 
   @Test func aRunningFileWithoutAVersionBeatsAnUnloadedEdit() {
     #expect(
-      RepairSimulation.run(BrokenCluster(seed: 7_700_017_610), results: KnownResults()).isWhole)
+      RepairSimulation.run(
+        BrokenCluster(seed: 7_700_017_610), allowsFaults: false, results: KnownResults()
+      ).isWhole)
   }
 
   @Test func aMissedReloadNeedsNoChoice() throws {

@@ -185,7 +185,7 @@ public struct BrokenCluster: Sendable, Equatable {
   public private(set) var past: Past?
 
   /// False if no file has a `config_version`, as with pcs.
-  public private(set) var hasVersions = true
+  public var hasVersions = true
 
   /// True if the files have host names for the old addresses; ``Texts/hosts`` resolves them.
   public internal(set) var usesHostNames = false
@@ -249,7 +249,7 @@ public struct BrokenCluster: Sendable, Equatable {
     }
   }
 
-  /// Creates a healthy plain cluster for `adjust` to break; the seed chooses only where the user works.
+  /// Creates a healthy plain cluster for `adjust` to break; the seed is only that of the run.
   public init(nodes: Int, links: Int = 1, seed: UInt64, _ adjust: (inout Self) -> Void) {
     self.seed = seed
     variety = .unfriendly

@@ -12,7 +12,7 @@ enum RenamedOnlyNode {
     let name = state.shortHostName
     let host = RenamedHost(
       name, in: file, addresses: state.ipAddresses,
-      lacksDirectory: proxmox.lacksOwnDirectory
+      lacksDirectory: proxmox.lacksOwnDirectory == true
     ) { text in names?[text]?.compactMap { IPAddress($0) } }
     guard let host else { return nil }
     let old = escaped(host.node.label)

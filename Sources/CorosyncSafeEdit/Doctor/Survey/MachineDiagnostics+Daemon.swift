@@ -62,7 +62,7 @@ extension MachineDiagnostics {
     let seemsToBeInCluster = proxmox != nil && proxmox?.absence == nil
     guard seemsToBeInCluster, let node = machine.nodeID else { return }
     let left = read(for: ProxmoxCheck.self) { try PmxcfsGroups.unsynchronizedNodes(among: [node]) }
-    proxmox?.hasLeftCluster = left?.contains(node) ?? false
+    proxmox?.hasLeftCluster = left?.contains(node)
     if proxmox?.hasLeftCluster == true { proxmox?.allowForMembership() }
   }
 

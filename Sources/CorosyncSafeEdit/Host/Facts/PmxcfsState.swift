@@ -5,12 +5,14 @@ import FoundationEssentials
 import SystemPackage
 
 /// The state of the cluster file system on a node of Proxmox VE.
+///
+/// The record of a separation stores this, so its encoding must stay.
 struct PmxcfsState: Codable, Sendable, Hashable {
   /// True if the file system is mounted at `/etc/pve`.
   let isMounted: Bool
 
-  /// True if the file system is mounted, but its program hangs or has ended.
-  var isDead = false
+  /// True if the file system is mounted, but its program hangs or has ended; nil means false.
+  var isDead: Bool?
 
   /// The process id of pmxcfs if it was started for this node alone, with `pmxcfs -l`; nil
   /// otherwise.
@@ -28,22 +30,22 @@ struct PmxcfsState: Codable, Sendable, Hashable {
   /// The host name with which pmxcfs was started; nil if that is not known.
   var nodeName: String?
 
-  /// True if pmxcfs is in local mode, in which it never connects to corosync.
+  /// True if pmxcfs is in local mode, in which it never connects to corosync; nil means false.
   ///
   /// It starts so if its database has no corosync.conf, whatever `/etc/corosync` has.
-  var isStandalone = false
+  var isStandalone: Bool?
 
-  /// True if pmxcfs stays out of the cluster although corosync has quorum.
-  var failsToJoin = false
+  /// True if pmxcfs stays out of the cluster although corosync has quorum; nil means false.
+  var failsToJoin: Bool?
 
-  /// True if `/etc/pve/nodes` has no directory for the host name.
-  var lacksOwnDirectory = false
+  /// True if `/etc/pve/nodes` has no directory for the host name; nil means false.
+  var lacksOwnDirectory: Bool?
 
-  /// True if pmxcfs gets no files any more: see ``PmxcfsGroups``.
-  var hasLeftCluster = false
+  /// True if pmxcfs gets no files any more: see ``PmxcfsGroups``; nil means false.
+  var hasLeftCluster: Bool?
 
-  /// True if pmxcfs seems to fail while corosync is forming a membership.
-  var waitsForMembership = false
+  /// True if pmxcfs seems to fail while corosync is forming a membership; nil means false.
+  var waitsForMembership: Bool?
 
   /// The time that pmxcfs gets to join a corosync that has just started; it tries every 5 seconds.
   static let joinLimit = Duration.seconds(15)
@@ -122,7 +124,7 @@ struct PmxcfsState: Codable, Sendable, Hashable {
     let hasTimedOut = joined == nil
     // If corosync has lost quorum during the wait, pmxcfs is not to blame.
     failsToJoin = hasTimedOut && isQuorate()
-    if failsToJoin { allowForMembership() }
+    if failsToJoin == true { allowForMembership() }
   }
 
   /// Waits until pmxcfs has joined a quorate corosync, and has the changes that it missed.
@@ -132,7 +134,7 @@ struct PmxcfsState: Codable, Sendable, Hashable {
   static func awaitSynchronization(with corosync: () -> ClusterState?) -> Bool {
     guard isReportedOutside, var state = here() else { return true }
     state.awaitJoin { corosync()?.quorum?.isQuorate == true }
-    if state.failsToJoin {
+    if state.failsToJoin == true {
       // Without a cluster_name, pmxcfs works but never reports that it has joined. So a writable
       // file counts as proof too.
       let status = try? BoundedFileSystem().status(at: "/etc/pve/corosync.conf")
@@ -193,12 +195,12 @@ extension PmxcfsState {
 
   /// The reason why pmxcfs is not in the cluster; nil if none is known.
   var absence: Absence? {
-    if waitsForMembership { return .waiting }
-    if isDead { return .dead }
+    if waitsForMembership == true { return .waiting }
+    if isDead == true { return .dead }
     if !isMounted { return .stopped }
     if let localProcess { return .forcedLocal(localProcess) }
-    if isStandalone { return .standalone }
-    if hasLeftCluster { return .left }
-    return failsToJoin ? .notJoined : nil
+    if isStandalone == true { return .standalone }
+    if hasLeftCluster == true { return .left }
+    return failsToJoin == true ? .notJoined : nil
   }
 }

@@ -40,7 +40,7 @@ extension SeparationFacts {
       Objection(forcedBy: SeparationCheck.volumesUnknown, message, advice: advice)
         .risking("if a volume is shared, both sides can write to it")
     }
-    return guests.flatMap(\.warnings).map { warning in
+    return (guests ?? []).flatMap(\.warnings).map { warning in
       objection(
         warning, advice: "first migrate the guest, or remove that volume from its configuration")
     }

@@ -26,8 +26,8 @@ struct SeparationFacts: Codable, Hashable, Sendable {
   var strayFiles: [String]?
   var sharedStorages: [Storage] = []
 
-  /// The guests of this node.
-  var guests: [GuestVolumes] = []
+  /// The guests of this node; nil in the job records of releases that did not list them.
+  var guests: [GuestVolumes]?
 
   /// The Ceph daemons that have data on this machine, such as `osd.3`.
   var cephDaemons: [String] = []
@@ -51,7 +51,7 @@ struct SeparationFacts: Codable, Hashable, Sendable {
 
   /// The names of the other nodes' directories in `/etc/pve/nodes`.
   var otherDirectories: [String] = []
-  var guestsOfOtherDirectories: [String: [ProxmoxGuest]] = [:]
+  var guestsOfOtherDirectories: [String: [ProxmoxGuest]]?
 
   /// The nodes, including this one, whose root has a key in the shared `authorized_keys`.
   var nodesWithSSHKey: [String] = []
@@ -59,7 +59,7 @@ struct SeparationFacts: Codable, Hashable, Sendable {
   /// The reads that failed, one clause each; the other properties may then lack something.
   var readFailures: [String] = []
 
-  var guestsOnSharedStorage: [GuestVolumes] { guests.filter { !$0.shared.isEmpty } }
+  var guestsOnSharedStorage: [GuestVolumes] { (guests ?? []).filter { !$0.shared.isEmpty } }
 }
 
 extension SeparationFacts {

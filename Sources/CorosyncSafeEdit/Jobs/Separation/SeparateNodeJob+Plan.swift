@@ -202,14 +202,14 @@ extension SeparateNodeJob {
 
   private var planForGuests: ShownPlan {
     var shown = ShownPlan()
-    if let formerName, let guests = facts.guestsOfOtherDirectories[formerName], !guests.isEmpty {
+    if let formerName, let guests = facts.guestsOfOtherDirectories?[formerName], !guests.isEmpty {
       shown.notes = [
         "its guests are in /etc/pve/nodes/\(escaped(formerName)), and have to be moved afterwards"
       ]
       return shown
     }
     if isLastNode { return shown }
-    let guests = facts.guests
+    let guests = facts.guests ?? []
     shown.notes = guests.flatMap(\.notes)
     shown.warn(facts.guestsOnSharedStorage.map(\.sharingMessage) + guests.flatMap(\.warnings))
     return shown

@@ -40,7 +40,7 @@ struct SeparationRemains {
   // MARK: Directories
 
   private func guests(in directory: String) -> [ProxmoxGuest] {
-    facts.guestsOfOtherDirectories[directory] ?? []
+    facts.guestsOfOtherDirectories?[directory] ?? []
   }
 
   /// Returns true if another directory in `/etc/pve/nodes` has guests that may be this node's.

@@ -9,7 +9,8 @@ struct WritePreflightTests {
   /// Returns a bench whose pmxcfs is out of the cluster once the file has this `config_version`.
   private func bench(losingPmxcfsAt version: Int) throws -> TwinBench {
     var bench = try TwinBench(onPmxcfs: true)
-    bench.options.nodeSetup.machine = TwinMachine { [bench] in
+    bench.options.nodeSetup.machine = TwinMachine(addresses: [try #require(IPAddress("10.0.0.1"))])
+    { [bench] in
       (try? bench.text())?.contains("config_version: \(version)") == false
     }
     return bench

@@ -58,7 +58,7 @@ extension SeparationFactsTests {
       let messages = found.objections(leaving: ["uno", "dos"], isWritable: true)
         .filter { $0.id == "guest-volumes" }.map(\.message)
       #expect(messages == (isShared ? refusal : []), "\(storage)")
-      #expect(found.guests.flatMap(\.unknown) == [])
+      #expect(found.guests?.flatMap(\.unknown) == [])
       #expect(found.objections(leaving: [], isWritable: true) == [])
     }
   }
@@ -94,7 +94,7 @@ extension SeparationFactsTests {
       path: text, "/etc/pve/mapping/directory.cfg": mappings,
       Self.storageFile: "nfs: s\n\tnodes uno\nlvm: san\n\tvgname san-vg\n\tshared 1\n\tnodes uno",
     ])
-    #expect(found.guests.flatMap(\.shared) == volumes)
+    #expect(found.guests?.flatMap(\.shared) == volumes)
     let ids = found.objections(leaving: ["uno"], isWritable: true).map(\.id)
     #expect(ids == (volumes.isEmpty ? [] : ["guest-volumes"]))
   }
@@ -107,7 +107,7 @@ extension SeparationFactsTests {
     let objections = found.objections(leaving: ["uno"], isWritable: true)
     #expect(objections.map(\.id) == ["volumes-unknown"] && objections[0].message.contains("gone:a"))
     #expect(found.objections(leaving: [], isWritable: true) == [])
-    let notes = found.guests.flatMap { $0.notes + $0.warnings }
+    let notes = found.guests?.flatMap { $0.notes + $0.warnings } ?? []
     #expect(notes.count == 2 && notes[0].contains("s:iso/a.iso") && notes[1].contains("gone:a"))
   }
 

@@ -35,8 +35,8 @@ public struct TypedCommand: Hashable, Sendable, CustomStringConvertible {
 
   /// The arguments of a user who agrees to the command's question, if it asks one.
   public var agreeingArguments: [String] {
-    let neverAsk: Set = ["recover", "confirm", "rollback"]
-    let asks = !isInquiry && neverAsk.isDisjoint(with: words.prefix(2)) && !words.contains("--yes")
+    let neverAsk: Set = ["recover", "confirm", "rollback", "get", "draw", "list", "simulate"]
+    let asks = !isInquiry && neverAsk.isDisjoint(with: words.prefix(3)) && !words.contains("--yes")
     return words.dropFirst() + (asks ? ["--yes"] : [])
   }
 }
