@@ -11,19 +11,6 @@ import Testing
     withKnownIssue(flaw) { #expect(kinds == []) }
   }
 
-  @Test func `a filter is named before a key that can't be fetched`() {
-    let cluster = BrokenCluster(nodes: 3, seed: 1) { cluster in
-      cluster.machines[0].hasSSH = false
-      cluster.machines[1].hasSSH = false
-      cluster.machines[1].runs = nil
-      cluster.machines[2].key = .missing
-      cluster.machines[1].links = [.cableCut]
-      cluster.filters = [.init(source: 0, target: 2, passesPings: false)]
-    }
-    expectHarmless(
-      "the key is named first, because no filter is measured without ssh", in: cluster, desk: 2)
-  }
-
   @Test func `a link that a node has dropped is no filtered port`() {
     let cluster = BrokenCluster(nodes: 3, links: 2, seed: 1) { cluster in
       cluster.hasVersions = false

@@ -41,12 +41,6 @@ public struct BrokenCluster: Sendable, Equatable {
 
     /// True if only corosync's ports are closed.
     public let passesPings: Bool
-
-    public init(source: Int, target: Int, passesPings: Bool) {
-      self.source = source
-      self.target = target
-      self.passesPings = passesPings
-    }
   }
 
   public enum Service: String, Sendable { case corosync, pacemaker }
@@ -199,7 +193,7 @@ public struct BrokenCluster: Sendable, Equatable {
   /// True if Pacemaker has `no-quorum-policy=freeze`, so that resources run on without quorum.
   public private(set) var freezesResources = false
 
-  public var filters: [Filter] = []
+  public internal(set) var filters: [Filter] = []
 
   /// True if `chmod` has changed the ctime of all key files.
   public internal(set) var areKeysTouched = false
