@@ -75,6 +75,8 @@ import Testing
       let node = command.contains("--here") ? "node2" : "node1"
       let advice = "run\(node == "node1" ? "" : " on \(node)"): corosync-edit recover"
       #expect(reply.status == 1 && reply.output.contains(advice), "\(reply)")
+      let status = cluster.typeAtOnce("status --all")
+      #expect(status.output.contains("left unfinished"), "\(status)")
       _ = cluster.world.type(TypedCommand("corosync-edit recover", on: node))
       cluster.pause(seconds: 120)
       #expect(!cluster.typeAtOnce("verify").output.contains("unfinished"))

@@ -55,7 +55,7 @@ struct OpenChangeWait: ReadsLocalNode {
       if let offline = OfflineNodesOfChange(views) { try refuseUnlessForced(offline) }
       return views
     }
-    let unattended = unattendedChanges(on: group)
+    let unattended = group.unattendedChanges().uniqued(on: \.change.entry)
     if !unattended.isEmpty { try refuseBeforeSettling() }
     let settled = try settle(group)
     for (node, change) in unattended where tellsResult {
@@ -70,16 +70,6 @@ struct OpenChangeWait: ReadsLocalNode {
   private typealias NodeViews = [(node: NodeConnection, view: NodeFileAndOpenChanges)]
 
   private var answerLimit: Duration { limit + .seconds(10) }
-
-  /// Returns each change on which no program is working, with the first node that has it.
-  private func unattendedChanges(on group: [NodeConnection])
-    -> [(node: NodeConnection, change: UnattendedEntry)]
-  {
-    group.ask(Read(.unattendedChange), within: answerLimit).compactMap { node, answer in
-      guard case .success(let change?) = answer[\.unattendedChange] else { return nil }
-      return (node, change)
-    }.uniqued(on: \.change.entry)
-  }
 
   /// Lets the nodes end their open changes, and waits until none is left.
   private func settle(_ group: [NodeConnection]) throws(SafeEditError) -> NodeViews {

@@ -6,11 +6,16 @@ extension EditContext {
   ///
   /// Ending these replaces files and reloads the cluster, which a mere typo must not set off.
   func refuseBeforeSettling() throws(SafeEditError) {
-    guard let request = options.requestOfUser else { return }
-    guard let refusal = refusal(of: request) else { return }
+    // The same request may continue a series, whatever it would do to the file in between.
+    guard let request = options.requestOfUser,
+      try rethrowing(store.journal.openSeries(of: store.file.realPath)).isEmpty,
+      let refusal = refusal(of: request)
+    else { return }
     for entry in try rethrowing(store.openEntries()) {
-      let former = configuration(try rethrowing(store.journal.oldBytes(of: entry.id)))
-      if planning(from: former).refusal(of: request) == nil { return }
+      for content in [RecordedContent.old, .new] {
+        let file = configuration(try rethrowing(store.journal.content(content, of: entry)))
+        if planning(from: file).refusal(of: request) == nil { return }
+      }
     }
     throw refusal
   }

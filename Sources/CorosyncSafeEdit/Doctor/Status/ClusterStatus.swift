@@ -118,6 +118,10 @@ package struct ClusterStatus {
     let file = try rethrowing(editor.store.read()).bytes
     nodes =
       others.map { ClusterSeenByNode($0, besides: file) } + missing.map { ClusterSeenByNode($0) }
+    for (label, change) in editor.unattendedChanges(on: others.map(\.label)) {
+      guard let index = others.firstIndex(where: { $0.label == label }) else { continue }
+      nodes?[index].messages.append(change.message(on: label))
+    }
     return others.filter { $0.sight?.needsRestart == true }.map(\.label)
   }
 
@@ -267,7 +271,7 @@ extension ClusterStatus {
 
     /// The differences between the node's file and its running configuration, or the reason why the
     /// node can't be asked.
-    package let messages: [String]
+    package var messages: [String]
 
     init(_ node: OtherNode, besides file: [UInt8]) {
       name = node.label

@@ -37,23 +37,14 @@ extension SafeEditor {
   private func unattendedChanges(in running: RunningProof) throws(SafeEditError)
     -> [VerifyReport.Problem]
   {
-    func problem(_ change: UnattendedEntry, on node: String?) -> VerifyReport.Problem {
-      let recover = WayOut(.settle).plainCommand
-      let advice =
-        node.map { CommandPlace(name: $0, shell: nil).advice(toRun: recover) }
-        ?? "run: \(here: recover)"
-      let place = node.map { " on \(escaped($0))" } ?? ""
-      return VerifyReport.Problem(
-        kind: .unfinishedJob, node: node,
-        description: "change \(escaped(change.name)) was left unfinished\(place); \(advice)")
+    if let own = try unattendedChange() {
+      return [VerifyReport.Problem(kind: .unfinishedJob, description: own.message(on: nil))]
     }
-    if let own = try unattendedChange() { return [problem(own, on: nil)] }
-    // The members that have answered before are still connected, and the others are reported anyway.
     let members = running.configuration.nodes(in: running.state.joinedIDs).map(\.label)
-    let others = (options.reach?.keptConnections(to: members) ?? []).filter { $0.target != nil }
-    return others.ask(Read(.unattendedChange)).compactMap { node, answer in
-      guard case .success(let change?) = answer[\.unattendedChange] else { return nil }
-      return problem(change, on: node.label)
+    return unattendedChanges(on: members).map { node, change in
+      VerifyReport.Problem(
+        kind: .unfinishedJob, node: node,
+        description: "\(escaped(node)): \(change.message(on: node))")
     }
   }
 

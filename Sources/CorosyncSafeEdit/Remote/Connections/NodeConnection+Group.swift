@@ -25,6 +25,14 @@ extension [NodeConnection] {
     }
   }
 
+  /// Returns the open changes on which no program is working, of the nodes that answer.
+  func unattendedChanges() -> [(node: NodeConnection, change: UnattendedEntry)] {
+    ask(Read(.unattendedChange)).compactMap { node, answer in
+      guard case .success(let change?) = answer[\.unattendedChange] else { return nil }
+      return (node, change)
+    }
+  }
+
   /// Returns the file of each node, with its record of changes.
   func readFiles(within limit: Duration) -> Answers<NodeFileAndOpenChanges> {
     ask(Read(.files), within: limit).map { node, answer in (node, answer[\.files]) }
