@@ -40,9 +40,12 @@ import Testing
     _ = try follow(CommandInOutage(seed: 4_108_325_667))
   }
 
-  /// No member learns that the cut-off node has loaded the file.
-  @Test(.verySlow) func `a cable may fail while the reload is on its way`() throws {
-    _ = try follow(CommandInOutage(seed: 4_486_158_343))
+  /// The votes of a pair change, and the node on which the command runs is cut off.
+  @Test(.verySlow, arguments: [0, 10, 20, 30, 40, 50, 60, 70, 80, 90])
+  func `a cable may fail while the reload is on its way`(milliseconds: Int) throws {
+    var trouble = CommandInOutage(seed: 4_486_158_343)
+    trouble.delay = .milliseconds(milliseconds)
+    _ = try follow(trouble)
   }
 
   @Test func `a move to a dead network is rolled back without --force`() throws {
