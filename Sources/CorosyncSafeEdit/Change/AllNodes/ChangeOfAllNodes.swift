@@ -2,7 +2,7 @@ import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
 
-/// A change that every node has recorded, and was told to write.
+/// A change that every node has recorded.
 ///
 /// In the end all nodes run the new file, or all run the old one. On Proxmox VE this program
 /// holds the lock of the shared file in `/etc/pve` until that has the same content as the nodes.
@@ -52,9 +52,8 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   private var reloadRequest: ReloadMembers { ReloadMembers(written: nodesWithRollbackFile) }
   private var sharedFile: SharedFileWrite { SharedFileWrite(store: store, id: id) }
 
-  /// Tells all nodes to write the new content of a change that they have recorded.
   init(
-    writing id: EntryID, _ edit: PreparedEdit, version: UInt64, on group: [NodeConnection],
+    id: EntryID, _ edit: PreparedEdit, version: UInt64, on group: [NodeConnection],
     _ perChange: PerChangeOptions, _ localNode: LocalNode, reach: NodeReach?,
     observer: any EditObserver
   ) {
@@ -67,8 +66,10 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
     self.reach = reach
     self.observer = observer
     losses = LossWatch(since: edit.state)
-    writeFailures = refusals(of: PlaceChange())
   }
+
+  /// Tells all nodes to replace their files with the new content.
+  mutating func place() { writeFailures = refusals(of: PlaceChange()) }
 
   mutating func loadAndVerify() -> [String] {
     if let reason = observer.interruption { return [reason] }

@@ -163,9 +163,11 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     observer.willWrite()
     isStaged = try stage(edit, as: id, rollbackVersion: version + 1)
     guard isStaged else { return nil }
-    return ChangeOfAllNodes(
-      writing: id, edit, version: version, on: group, perChange, localNode, reach: options.reach,
+    var change = ChangeOfAllNodes(
+      id: id, edit, version: version, on: group, perChange, localNode, reach: options.reach,
       observer: observer)
+    change.place()
+    return change
   }
 
   func waitForOtherChange() throws(SafeEditError) {
