@@ -5,7 +5,10 @@ import CorosyncStore
 public struct EditOptions: Sendable {
   /// The names of the checks, rules and hazards that the user overrides; ``forcibleNames`` lists
   /// all names.
-  public var forced: Set<String> = []
+  public var forced: Set<String> {
+    get { checks.forcedByCaller.rawValues }
+    set { checks.forcedByCaller = CheckName.set(of: newValue) }
+  }
 
   /// True if the daemon that uses the file should load the new content.
   ///
@@ -79,8 +82,8 @@ public struct EditOptions: Sendable {
   /// It travels with the options so that ``SafeEditor/options`` can be handed to a second editor.
   package var nodeSetup = NodeSetup()
 
-  /// The checks that have run for the job or the move to which all changes with these options belong.
-  var alreadyChecked: AlreadyChecked = []
+  /// The policy with which each change begins; it holds ``forced``.
+  var checks = CheckPolicy()
 
   /// The change that a command or a program has asked for; nil for the parts of other work.
   var requestOfUser: EditRequest?
@@ -141,22 +144,6 @@ public struct EditOptions: Sendable {
 // MARK: Forced checks
 
 extension EditOptions {
-  /// The names in ``forced``.
-  var forcedChecks: Set<CheckName> {
-    get { CheckName.set(of: forced) }
-    set { forced = newValue.rawValues }
-  }
-
-  /// ``forced`` and ``alreadyChecked`` as one set of names, which is how messages and records hold
-  /// them.
-  var encodedChecks: Set<String> {
-    get { forced.union(alreadyChecked.encodedNames) }
-    set {
-      alreadyChecked = AlreadyChecked(among: newValue)
-      forced = newValue.subtracting(alreadyChecked.encodedNames)
-    }
-  }
-
   /// The checks that do not apply to a rollback, because the cluster has run its content before.
   ///
   /// These are all checks but the subtracted ones. Those concern the present state: without them a
@@ -173,7 +160,7 @@ extension EditOptions {
 
   /// Turns off the checks that do not apply to a rollback.
   mutating func waiveChecksForRollback() {
-    forcedChecks.formUnion(Self.checksWaivedForRollback)
-    alreadyChecked = .all
+    checks.forcedByCaller.formUnion(Self.checksWaivedForRollback)
+    checks.alreadyChecked = .all
   }
 }

@@ -25,7 +25,7 @@ final class ChangeRestarter: RestartPhases {
         instead: "make the change first, and restart when it is final")
     }
     options.unifiesFiles = false
-    options.forcedChecks.formUnion(request.waivedChecks)
+    options.checks.forcedByCaller.formUnion(request.waivedChecks)
     let store = context.store
     // On Proxmox VE the file in use depends on whether corosync runs, so the runner has to find it.
     let path = store.isOfProxmox ? nil : store.file.path.string

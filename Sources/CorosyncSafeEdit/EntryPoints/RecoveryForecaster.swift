@@ -18,7 +18,7 @@ struct RecoveryForecaster: UsesEditContext {
     options.isDryRun = true
     options.confirmWithin = nil
     // Whether the checks of the cluster still fail is found out anew.
-    options.forcedChecks.subtract(Preflight.Check.allCases.map { CheckName($0) })
+    options.checks.forcedByCaller.subtract(Preflight.Check.allCases.map { CheckName($0) })
     context = editor.context.forNewChange(as: .command, options: options)
       .with(observer: SilentObserver())
   }
@@ -81,7 +81,7 @@ struct RecoveryForecaster: UsesEditContext {
 
   private func keptOverrides(going direction: SeriesDirection) -> Set<String> {
     let waived = direction == .back ? EditOptions.checksWaivedForRollback : []
-    return options.forcedChecks.subtracting(waived).rawValues
+    return options.checks.forcedByCaller.subtracting(waived).rawValues
   }
 }
 

@@ -42,7 +42,7 @@ extension SafeEditor {
   private var restarting: SafeEditor {
     // A change that is planned from the running file begins anew from the options.
     var options = options
-    options.forcedChecks.formUnion(CheckName.avoidedByRestart)
+    options.checks.forcedByCaller.formUnion(CheckName.avoidedByRestart)
     return SafeEditor(context.with(options: options).waiving(CheckName.avoidedByRestart))
   }
 

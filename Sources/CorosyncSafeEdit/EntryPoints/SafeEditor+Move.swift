@@ -11,8 +11,8 @@ extension SafeEditor {
   package func finishMove() throws(SafeEditError) -> FileOutcome? {
     guard let (record, move) = recordOfMove else { return nil }
     var options = options
-    options.encodedChecks.formUnion(record.forced)
-    options.alreadyChecked = .all
+    options.checks.add(encodedNames: record.forced)
+    options.checks.alreadyChecked = .all
     // The user has agreed to the move in the command that was interrupted.
     let confirmed = ConfirmedObserver(base: observer, showsPlans: true) { observer.goOn(with: $0) }
     let context = context.forNewChange(as: .command, options: options).with(observer: confirmed)

@@ -232,7 +232,7 @@ extension RenewKeyJob {
   private static func check(
     _ live: Configuration, _ state: ClusterState, _ editor: SafeEditor
   ) throws(SafeEditError) {
-    let forced = editor.options.forcedChecks
+    let forced = editor.options.checks.forcedByCaller
     // The other nodes may have undone an interrupted renewal, and then this node needs its old key.
     if let quorum = state.quorum, !quorum.isQuorate, !forced.contains(.quorum) {
       throw .impossible(

@@ -43,11 +43,11 @@ struct LibraryTests {
   @Test func `dead links travel between nodes, but are no check that a user can force`() {
     var options = EditOptions()
     options.forced = ["links", "dead-links"]
-    var perChange = PerChangeOptions(options)
-    #expect(!perChange.acceptsDeadLinks && perChange.namesForNodes == ["links"])
-    perChange.acceptsDeadLinks = true
-    #expect(perChange.namesForNodes == ["dead-links", "links"])
-    let received = PerChangeOptions(sent: perChange.namesForNodes)
+    var checks = PerChangeOptions(options).checks
+    #expect(!checks.acceptsDeadLinks && checks.namesForNodes == ["links"])
+    checks.acceptsDeadLinks = true
+    #expect(checks.namesForNodes == ["dead-links", "links"])
+    let received = CheckPolicy(sent: checks.namesForNodes)
     #expect(received.acceptsDeadLinks && received.forced == ["links"])
   }
 }

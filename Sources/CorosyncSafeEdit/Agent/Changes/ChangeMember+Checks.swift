@@ -70,7 +70,7 @@ extension ChangeMember {
       return [objection]
     }
 
-    let forced = editor.perChange.forcedByCaller
+    let forced = editor.perChange.checks.forcedByCaller
     let ofNames = ResolvedHostNames(addedBy: edit, editor.options.host?.resolver)
       .objections(comparedWith: candidate.hostNames)
       .filter { !forced.overrides($0) }

@@ -30,7 +30,7 @@ extension ChangeMember {
     defer { lock.release() }
     if let open = try editor.openEntries().first { throw SafeEditError.busy(open) }
     try keep(staging.series, under: lock)
-    let perChange = PerChangeOptions(sent: staging.forced)
+    let perChange = PerChangeOptions(checks: CheckPolicy(sent: staging.forced))
     let held = try store.stage(
       new.document.bytes, wayBack: rollback.document.bytes, over: snapshot, as: change, id: id,
       under: lock, allowingHardLinks: perChange.forced.contains(.hardLinks))

@@ -160,7 +160,7 @@ final class ChangeMember {
     -> SafeEditor
   {
     var options = EditOptions()
-    options.encodedChecks = Set(forced)
+    options.checks.add(encodedNames: Set(forced))
     options.proofLimit = timeLimit
     return live.editor(options)
   }

@@ -121,7 +121,7 @@ extension MachineWorker {
     // refused.
     var options = EditOptions()
     options.waiveChecksForRollback()
-    options.forcedChecks.remove(.hardLinks)
+    options.checks.forcedByCaller.remove(.hardLinks)
     let editor = try live(LocalDaemonProcess.defaultFile).editor(options)
     try editor.leaveToOthers()
     do {

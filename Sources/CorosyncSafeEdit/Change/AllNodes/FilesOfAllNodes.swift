@@ -121,7 +121,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     // These hazards don't apply if all nodes change at the same time and use the same key file.
     let forced = perChange.forced.union(CheckName.harmlessTogether).union([.rollbackNeedsQuorum])
     let candidate = CheckChange(
-      bytes: Data(edit.bytes), forced: perChange.encoded(forced).sorted(),
+      bytes: Data(edit.bytes), forced: perChange.checks.encodedNames(forcing: forced).sorted(),
       intermediateContents: edit.intermediateContents.map { Data($0) },
       hostNames: ResolvedHostNames(addedBy: edit, options.host?.resolver).addresses,
       runningFile: localNode.runningFile.map { Data($0) })
@@ -188,7 +188,8 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     let staging = StageChange(
       entry: id.description, bytes: Data(edit.bytes), wayBackVersion: rollbackVersion,
       command: request.command, user: request.user, login: request.login,
-      forced: perChange.namesForNodes, proofSeconds: Int(options.proofLimit.components.seconds),
+      forced: perChange.checks.namesForNodes,
+      proofSeconds: Int(options.proofLimit.components.seconds),
       starter: edit.state?.localNode.rawValue ?? 0, members: group.map(\.node.rawValue).sorted(),
       needsWord: perChange.confirmWithin != nil,
       series: store.backend.distributes ? nil : role.series.map { SeriesRecordMessage($0) },

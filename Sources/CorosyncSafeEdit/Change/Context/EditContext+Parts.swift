@@ -27,7 +27,7 @@ extension EditContext {
     OpenChangeWait(
       localNode: localNode, members: members, observer: observer,
       limit: options.lockLimit + options.proofLimit,
-      excusesOfflineNodes: perChange.forcedByCaller.contains(.members),
+      excusesOfflineNodes: perChange.checks.forcedByCaller.contains(.members),
       acceptsDifferentFiles: options.unifiesFiles || plansFromRunningFile,
       isDryRun: options.isDryRun, refuseBeforeSettling: refuseBeforeSettling)
   }
@@ -51,7 +51,7 @@ extension EditContext {
   var otherNodesPreflight: OtherNodesPreflight {
     OtherNodesPreflight(
       localNode: localNode, copies: copies(), keys: keyFiles, hazardRules: options.hazardRules,
-      forced: perChange.forcedByCaller, leavesOthers: options.leavesOthers)
+      forced: perChange.checks.forcedByCaller, leavesOthers: options.leavesOthers)
   }
 
   var memberHostCheck: MemberHostCheck {

@@ -53,7 +53,7 @@ final class EditContext: ReadsLocalNode, Sendable {
 
   /// Returns this context with more checks that don't apply.
   func waiving(_ checks: Set<CheckName>) -> EditContext {
-    adjusting { $0.waived.formUnion(checks) }
+    adjusting { $0.checks.waive(checks) }
   }
 
   /// Returns this context with another daemon that loads new contents; nil for none.

@@ -30,7 +30,7 @@ struct UnconfirmedSeriesUndo {
     guard let series = try? live.editor(options).openSeries().first,
       series.plan.purpose == step.purpose
     else { return nil }
-    options.forcedChecks = series.plan.checksWaivedIfUnconfirmed
+    options.checks.forcedByCaller = series.plan.checksWaivedIfUnconfirmed
     editor = live.editor(options)
     purpose = step.purpose
   }

@@ -41,7 +41,7 @@ struct LinkPreflight: UsesEditContext {
     // A series was checked as a whole, and its rollback must not depend on the network.
     let isStepOfSeries = context.perChange.role.step != nil
     if isStepOfSeries { return nil }
-    guard let state, !context.perChange.alreadyChecked.contains(.links) else { return nil }
+    guard let state, !context.perChange.checks.alreadyChecked.contains(.links) else { return nil }
     self.context = context
     self.file = file
     addressesInUse = state.addressesInUse

@@ -268,14 +268,14 @@ struct ContentLoader: ReadsLocalNode {
   /// This loader for a rollback, which restores the file but can't repair a dead network.
   var acceptingDeadLinks: ContentLoader {
     var loader = self
-    loader.perChange.acceptsDeadLinks = true
+    loader.perChange.checks.acceptsDeadLinks = true
     return loader
   }
 
   /// This loader for a reload or a recovery, in which a bad link is only a warning.
   private var acceptingBadLinks: ContentLoader {
     var loader = self
-    loader.perChange.waived.insert(.linkQuality)
+    loader.perChange.checks.waive([.linkQuality])
     return loader
   }
 
@@ -283,14 +283,14 @@ struct ContentLoader: ReadsLocalNode {
   private func trial(of configuration: Configuration, before: ClusterState?, now: ClusterState?)
     -> NewLinkTrial?
   {
-    if perChange.acceptsDeadLinks { return nil }
+    if perChange.checks.acceptsDeadLinks { return nil }
     return NewLinkTrial.run(
       of: configuration, on: cluster, before: before, now: now, isOfProxmox: store.isOfProxmox)
   }
 
   /// True for a dead link if the change accepts those.
   private func isAcceptedDeadLink(_ failure: Verification.Failure) -> Bool {
-    failure.isDeadLink && perChange.acceptsDeadLinks
+    failure.isDeadLink && perChange.checks.acceptsDeadLinks
   }
 
   /// True if the user has overridden a failure.

@@ -15,7 +15,7 @@ extension ChangePlan {
         instead: "make it without --confirm-within")
     }
     if let objection = renumbering.objectionToRestartingRivals,
-      !options.perChange.forcedByCaller.overrides(objection)
+      !options.perChange.checks.forcedByCaller.overrides(objection)
     {
       throw .objected([objection])
     }

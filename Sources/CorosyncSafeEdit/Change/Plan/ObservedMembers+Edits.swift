@@ -40,7 +40,7 @@ extension ObservedMembers {
     // Nobody is asked again, so the change must be as safe as the user was told.
     let context = context.adjusting { perChange in
       perChange.needsOwnCopies = edit.delivery.promisesRollback
-      perChange.alreadyChecked.insert(.nameLookups)
+      perChange.checks.alreadyChecked.insert(.nameLookups)
     }
     let request = situation.request.with(.candidate(edit.bytes, base: file.document.bytes))
     do {

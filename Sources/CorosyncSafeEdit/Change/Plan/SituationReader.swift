@@ -127,7 +127,7 @@ extension SituationReader {
   private func read(from running: RunningFile) throws(SafeEditError) -> Reading {
     let transition = try Transition(
       from: running, by: request, store.journal,
-      forcesVersion: perChange.forcedByCaller.contains(.version),
+      forcesVersion: perChange.checks.forcedByCaller.contains(.version),
       replacesAll: perChange.acceptsDifferentFiles)
     let planning = preparation(for: transition)
     let situation: Situation
@@ -146,13 +146,13 @@ extension SituationReader {
   private func preparation(for transition: Transition) -> ChangePreparation {
     let planning = context.planning(from: transition.base)
     var perChange = PerChangeOptions(planning.options, role: role)
-    perChange.waived.formUnion(transition.request.waivedChecks)
-    if options.unifiesFiles { perChange.waived.formUnion(CheckName.waivedForSync) }
+    perChange.checks.waive(transition.request.waivedChecks)
+    if options.unifiesFiles { perChange.checks.waive(CheckName.waivedForSync) }
     perChange.usedVersion = transition.usedVersion
     // A change that only supplies missing settings keeps the `config_version`, so an offline node
     // can still rejoin with its file.
     if transition.completion?.isWholeChange == true {
-      perChange.waived.insert(.members)
+      perChange.checks.waive([.members])
     }
     return ChangePreparation(context: planning.with(perChange))
   }

@@ -14,12 +14,13 @@ struct ChangePreparation: UsesEditContext {
   func prepare(
     _ request: EditRequest, above usedVersion: UInt64 = 0
   ) throws(SafeEditError) -> PreparedEdit {
-    // Some checks don't apply to some requests. Unless they are waived already, start again without
-    // them.
-    guard perChange.forced.isSuperset(of: request.waivedChecks) else {
-      return try ChangePreparation(context: context.waiving(request.waivedChecks))
-        .prepare(request, above: usedVersion)
-    }
+    try ChangePreparation(context: context.waiving(request.waivedChecks))
+      .makeContent(of: request, above: usedVersion)
+  }
+
+  private func makeContent(of request: EditRequest, above usedVersion: UInt64)
+    throws(SafeEditError) -> PreparedEdit
+  {
     let snapshot = try readFile()
     let live = configuration(snapshot.bytes)
     switch request.content {

@@ -21,7 +21,7 @@ struct NameLookupCheck: ReadsLocalNode {
     let rollback = hasRollback ? [running] : []
     let request = NameLookups.Request(for: rollback + contents)
     let needLookups = running.nodes.filter { mayNeedLookups($0, for: request) }
-    if needLookups.isEmpty || perChange.alreadyChecked.contains(.nameLookups) { return [] }
+    if needLookups.isEmpty || perChange.checks.alreadyChecked.contains(.nameLookups) { return [] }
     guard let last = contents.last, let state = try clusterState() else { return [] }
 
     // Nodes that the change removes are not asked: slow lookups may be why they are removed.

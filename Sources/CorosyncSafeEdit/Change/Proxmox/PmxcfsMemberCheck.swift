@@ -85,7 +85,8 @@ extension PmxcfsOfMembers {
 
 extension EditContext {
   var pmxcfsMemberCheck: PmxcfsMemberCheck {
-    PmxcfsMemberCheck(localNode: localNode, reach: options.reach, forced: perChange.forcedByCaller)
+    PmxcfsMemberCheck(
+      localNode: localNode, reach: options.reach, forced: perChange.checks.forcedByCaller)
   }
 }
 

@@ -34,15 +34,16 @@ struct SeriesStepMaker: UsesEditContext {
       isUndone: step.isUndone)
     var perChange = perChange
     perChange.role = .seriesStep(series, place, whole: role)
+    perChange.checks.waive(perChange.role.waivedChecks)
     // The user confirms the series as a whole, and so only its last step.
     if step.isUndone || step.number < step.count { perChange.confirmWithin = nil }
     if step.isUndone {
-      perChange.waiveChecksForRollback()
+      perChange.checks.waiveForRollback()
       // A link that no longer works must not prevent the others from being restored.
-      perChange.acceptsDeadLinks = true
+      perChange.checks.acceptsDeadLinks = true
     }
     if try lacksOnlyNodesThatComeOrGo() {
-      perChange.waived.insert(.members)
+      perChange.checks.waive([.members])
     }
     return perChange
   }

@@ -42,7 +42,7 @@ extension SafeEditor {
 
   /// Throws if this node's file has an edit that a job would load along with its own change.
   func refuseUnloadedEdit() throws(SafeEditError) {
-    guard !perChange.forcedByCaller.contains(.version),
+    guard !perChange.checks.forcedByCaller.contains(.version),
       let running = try RunningFileFinder(context: context).find(asksAll: false),
       let edit = running.ownEdit
     else { return }

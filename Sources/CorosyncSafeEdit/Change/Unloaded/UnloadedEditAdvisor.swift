@@ -87,8 +87,7 @@ struct UnloadedEditAdvisor: UsesEditContext {
   private func methods(toApply edit: UnloadedEdit) throws(SafeEditError) -> ChangeMethods {
     // The advice has none of the options of the command that prints it.
     var options = options
-    options.forced = []
-    options.alreadyChecked = []
+    options.checks = CheckPolicy()
     options.confirmWithin = nil
     let context = context.forNewChange(as: .command, options: options)
     let completion = try Completion(of: running, by: edit.file)

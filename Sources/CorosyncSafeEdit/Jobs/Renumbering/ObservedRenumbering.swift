@@ -88,7 +88,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     guard let renumbering = situation.renumbering else { return LinkPreflight.Findings() }
     let check = RenumberedPathCheck(
       former: situation.edit.live, file: file, renumbering: renumbering, survey: survey)
-    if !perChange.forcedByCaller.contains(.links) {
+    if !perChange.checks.forcedByCaller.contains(.links) {
       let objections = check.objections(surveyor)
       guard objections.isEmpty else { throw .objected(objections) }
     }
@@ -196,14 +196,14 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
     let request = situation.request
     // The members must keep quorum in any case. The stopped nodes are missing, and until the last
     // step one of them may be listed with an address that another node has taken.
-    let forced = perChange.forcedByCaller.subtracting([.quorum]).union([
+    let forced = perChange.checks.forcedByCaller.subtracting([.quorum]).union([
       .members, .duplicateAddress,
     ])
     let disputed = situation.renumbering?.disputedNodes.map(\.rawValue).sorted() ?? []
     return MemberChange(
       task: task, content: move.wanted, base: Data(situation.edit.snapshot.bytes),
       command: request.command, user: request.user, login: request.login,
-      forced: perChange.encoded(forced),
+      forced: perChange.checks.encodedNames(forcing: forced),
       targets: runner.reach.targets.mapValues(\.description),
       proofSeconds: Int(options.proofLimit.components.seconds),
       disputedNodes: disputed.isEmpty ? nil : disputed)

@@ -126,7 +126,7 @@ struct RenumberingReader: UsesEditContext {
     let wish = RenumberingPlan.Request(
       wanted: suspicion.wanted, resumed: suspicion.move,
       former: suspicion.move.map { configuration(Array($0.former)) },
-      forced: perChange.forcedByCaller, isTimed: perChange.confirmWithin != nil,
+      forced: perChange.checks.forcedByCaller, isTimed: perChange.confirmWithin != nil,
       hasDaemon: cluster != nil)
     guard let plan = try RenumberingPlan(for: wish, in: survey, here: here) else { return nil }
 

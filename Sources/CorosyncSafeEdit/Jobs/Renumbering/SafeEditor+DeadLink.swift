@@ -15,7 +15,7 @@ extension SafeEditor {
     }
     var options = options
     options.isDryRun = true
-    options.forcedChecks = []
+    options.checks.forcedByCaller = []
     options.confirmWithin = nil
     let trial = context.forNewChange(as: .command, options: options)
       .with(observer: SilentObserver())

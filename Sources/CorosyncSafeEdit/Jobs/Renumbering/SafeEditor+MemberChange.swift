@@ -6,7 +6,8 @@ extension SafeEditor {
   /// Carries out the task of a ``MemberChange`` on this node's partition.
   func perform(_ change: MemberChange) -> MemberChange.Progress {
     var options = options
-    options.encodedChecks = change.forced
+    options.checks = CheckPolicy()
+    options.checks.add(encodedNames: change.forced)
     options.isDryRun = false
     var request = EditRequest(
       .candidate(Array(change.content), base: Array(change.base)), command: change.command,
@@ -30,7 +31,7 @@ extension SafeEditor {
       case .step(let number):
         observer.allowsStep = { $0.number <= number }
         // The move has begun, and was checked as a whole.
-        options.alreadyChecked = .all
+        options.checks.alreadyChecked = .all
       }
       let context = context.forNewChange(as: .repairStep, options: options).with(observer: observer)
       var progress = MemberChange.Progress(

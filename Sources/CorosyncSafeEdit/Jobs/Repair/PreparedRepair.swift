@@ -69,8 +69,8 @@ package struct PreparedRepair {
       throw .objected([error])
     }
     var goal = goal
-    goal.forced = runner.options.forcedChecks
-    goal.alreadyChecked = runner.options.alreadyChecked
+    goal.forced = runner.options.checks.forcedByCaller
+    goal.alreadyChecked = runner.options.checks.alreadyChecked
     // The chosen node is the one after `--from`. If the repair is given a file, as in a move, it is
     // the member whose partition keeps running, or else this node.
     if goal.file == nil {

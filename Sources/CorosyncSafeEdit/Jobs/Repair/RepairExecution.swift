@@ -69,7 +69,8 @@ final class RepairExecution {
       subject: JobRecord.repairKind, command: runner.command,
       machines: (plan.target?.file.nodes ?? []).filter { plan.expectedMembers.contains($0.label) }
         .map { Participant($0, isMember: false) },
-      forced: runner.options.encodedChecks, isPastReturn: true, logins: runner.reach.loginsToRecord)
+      forced: runner.options.checks.encodedNames, isPastReturn: true,
+      logins: runner.reach.loginsToRecord)
     copies = "\(runner.machine.clock.now().compact)-\(id)"
   }
 

@@ -279,7 +279,7 @@ extension RestartClusterJob {
       // On Proxmox VE, copies that differ are brought in line through the shared file.
       options.unifiesFiles = true
       options.nodeSetup.changesOwnCopies = false
-      options.forcedChecks.insert(.base)
+      options.checks.forcedByCaller.insert(.base)
     }
     let request = context.runner.request(.candidate(Array(file), base: nil))
     try context.note(try refusing(editor.applyUnattended(request)))

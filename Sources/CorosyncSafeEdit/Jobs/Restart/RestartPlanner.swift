@@ -117,7 +117,7 @@ struct RestartPlanner {
   func plan(with content: EditRequest.Content) throws(StepFailure) -> JobPlan {
     let editor = try context.editor { options in
       options.hazardRules = options.hazardRules.besidesReload
-      options.forcedChecks.formUnion(CheckName.harmlessTogether)
+      options.checks.forcedByCaller.formUnion(CheckName.harmlessTogether)
     }
     guard !editor.store.isOfProxmox else {
       throw StepFailure(

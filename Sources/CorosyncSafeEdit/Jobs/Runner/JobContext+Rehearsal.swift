@@ -30,10 +30,10 @@ extension JobContext {
     }
     let editor = try editor(managesShortTimers: false) { options in
       options.isDryRun = true
-      options.forcedChecks.formUnion(step.forced)
+      options.checks.forcedByCaller.formUnion(step.forced)
       // The plan has checked these for a cluster in which the leaving nodes are stopped.
       if outsiders.contains(where: { state.joinedIDs.contains($0.nodeID) }) {
-        options.forcedChecks.formUnion([
+        options.checks.forcedByCaller.formUnion([
           CheckName(RuleID.memberRemoved), CheckName(RuleID.votesJump),
         ])
       }

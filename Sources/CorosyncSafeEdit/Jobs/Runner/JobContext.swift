@@ -35,7 +35,7 @@ final class JobContext {
   /// True if an earlier program has worked on the job.
   var isResumed = false
 
-  /// The ``EditOptions/encodedChecks`` with which an earlier program began the job.
+  /// The ``CheckPolicy/encodedNames`` with which an earlier program began the job.
   var checksInRecord: Set<String> = []
 
   /// The services that this program has started anew.
@@ -107,10 +107,10 @@ final class JobContext {
   {
     var options = runner.options
     options.confirmWithin = nil
-    options.encodedChecks.formUnion(checksInRecord)
+    options.checks.add(encodedNames: checksInRecord)
     if isRollingBack { options.waiveChecksForRollback() }
     // ``checkNameLookups(of:)`` has checked the job as a whole.
-    options.alreadyChecked.insert(.nameLookups)
+    options.checks.alreadyChecked.insert(.nameLookups)
     adjust(&options)
     let observer = ConfirmedObserver(
       base: runner.observer, isInterruptible: isInterruptible,

@@ -14,7 +14,7 @@ struct JobResumptionCheck {
     options.isDryRun = true
     options.reach?.isInteractive = false
     guard let runner = try? JobRunner(command: command, options: options) else { return nil }
-    options.forcedChecks.insert(.members)
+    options.checks.forcedByCaller.insert(.members)
     guard let forcingRunner = try? JobRunner(command: command, options: options) else { return nil }
     plain = JobContext(runner)
     forcing = JobContext(forcingRunner)

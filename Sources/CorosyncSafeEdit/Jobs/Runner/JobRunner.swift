@@ -241,6 +241,6 @@ public struct JobRunner: Sendable {
       run: JobRecord.Run(job: newJobID(), number: 0, node: "", process: 0),
       kind: type(of: plan.job).name,
       details: details, subject: subject, command: origin.command, machines: context.machines,
-      forced: options.encodedChecks, isPastReturn: plan.isPastReturn)
+      forced: options.checks.encodedNames, isPastReturn: plan.isPastReturn)
   }
 }

@@ -237,7 +237,7 @@ package struct PreparedJob: PreparedWork {
   ) throws(StepFailure) {
     // Any member can be left out, but a machine that joins or leaves only in a rollback.
     let dispensable = lost.map(\.machine).filter { $0.isMember || direction == .back }
-    if context.isResumed, context.runner.options.forcedChecks.contains(.members) {
+    if context.isResumed, context.runner.options.checks.forcedByCaller.contains(.members) {
       context.machines.removeAll(where: dispensable.contains)
     }
     let needed = lost.filter { context.machines.contains($0.machine) }

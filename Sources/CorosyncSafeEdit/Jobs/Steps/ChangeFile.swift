@@ -50,7 +50,7 @@ struct ChangeFile: JobStep {
       // A change of the encryption needs short timers. On the way forward the contents have them
       // already; on the way back the editor adds and removes them.
       let editor = try context.editor(managesShortTimers: isUndo) { options in
-        options.forcedChecks.formUnion(forced)
+        options.checks.forcedByCaller.formUnion(forced)
         options.confirmWithin = awaitsConfirmation ? Self.secondsToConfirm(context) : nil
       }
       let request = context.runner.request(.operations([operation]))
@@ -74,7 +74,7 @@ struct ChangeFile: JobStep {
     if context.mayHaveChangedFile { try rollBackWaitingChange(context) }
     try context.wait { () throws(StepFailure) in try absentMembers(context) }
     guard context.mayHaveChangedFile else { return }
-    let editor = try context.editor { $0.forcedChecks.formUnion(forced) }
+    let editor = try context.editor { $0.checks.forcedByCaller.formUnion(forced) }
     _ = try refusing(editor.recover())
     try refusing(editor.context.openChangeWait.runOnAllMembers())
     // A change of votes is made as a series of steps; an unfinished one is rolled back.
@@ -86,7 +86,9 @@ struct ChangeFile: JobStep {
   /// Throws if the rollback would do harm; any other failure leaves it to the deadline.
   private func rollBackWaitingChange(_ context: JobContext) throws(StepFailure) {
     // A machine that the change has added is stopped already, or gets the file again at once.
-    let editor = try context.editor { $0.forcedChecks.insert(CheckName(RuleID.memberRemoved)) }
+    let editor = try context.editor {
+      $0.checks.forcedByCaller.insert(CheckName(RuleID.memberRemoved))
+    }
     do {
       _ = try editor.decide(.back)
     } catch {
