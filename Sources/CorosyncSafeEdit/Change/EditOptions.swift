@@ -85,9 +85,6 @@ public struct EditOptions: Sendable {
   /// The policy with which each change begins; it holds ``forced``.
   var checks = CheckPolicy()
 
-  /// The change that a command or a program has asked for; nil for the parts of other work.
-  var requestOfUser: EditRequest?
-
   /// Creates the default options, which override no checks.
   public init() {}
 

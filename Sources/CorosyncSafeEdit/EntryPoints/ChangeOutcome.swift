@@ -61,3 +61,13 @@ public struct ChangeOutcome: Sendable {
     }
   }
 }
+
+extension ChangeOutcome {
+  /// Returns this outcome with the plan that has led to it, and the tasks that this leaves.
+  func following(_ plan: ChangePlan) -> ChangeOutcome {
+    var outcome = self
+    if plan.changesFile { outcome.plannedEdit = plan.edit }
+    if isSuccess { outcome.tasksLeft = plan.edit.presentation?.review.afterwards ?? [] }
+    return outcome
+  }
+}

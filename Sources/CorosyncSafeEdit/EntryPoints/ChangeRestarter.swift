@@ -3,7 +3,7 @@ import CorosyncStore
 import SystemPackage
 
 /// Checks and runs the phases of a plan that are restart jobs.
-final class ChangeRestarter: RestartPhases {
+final class ChangeRestarter {
   private static let deviceTimeoutKey = "quorum.device.timeout"
 
   private var runner: JobRunner
@@ -17,13 +17,18 @@ final class ChangeRestarter: RestartPhases {
   private var failure: ChangeOutcome.Restart?
 
   /// Throws if the options keep the change from being final on all nodes.
-  init(_ context: EditContext, _ request: EditRequest) throws(SafeEditError) {
-    var options = context.options
+  static func requireFinalChange(in context: EditContext) throws(SafeEditError) {
+    let options = context.options
     guard options.isLoaded, !options.leavesOthers, context.perChange.confirmWithin == nil else {
       throw .impossible(
         "a restart requires a change that all nodes load without waiting for confirmation",
         instead: "make the change first, and restart when it is final")
     }
+  }
+
+  init(_ context: EditContext, _ request: EditRequest) throws(SafeEditError) {
+    try Self.requireFinalChange(in: context)
+    var options = context.options
     options.unifiesFiles = false
     options.checks.forcedByCaller.formUnion(request.waivedChecks)
     let store = context.store
@@ -36,6 +41,7 @@ final class ChangeRestarter: RestartPhases {
     runner.isPartOfChange = true
   }
 
+  /// Returns a plan with the effects of its restarts; throws if one of them would be refused.
   func check(_ plan: ChangePlan) throws(SafeEditError) -> ChangePlan {
     do {
       return try plan.phases == [.stopAll] ? checkStopOfAll(plan) : checkRestarts(around: plan)
@@ -81,6 +87,7 @@ final class ChangeRestarter: RestartPhases {
     return job.hasWork ? job : nil
   }
 
+  /// Makes the restart that has to come before the file is changed, if the plan has one.
   func run(before plan: ChangePlan) throws(SafeEditError) {
     guard plan.edit.restarts.beginWithDevice, let firstJob else { return }
     let restart = runPrepared(firstJob)

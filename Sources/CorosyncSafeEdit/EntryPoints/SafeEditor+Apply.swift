@@ -76,13 +76,14 @@ extension SafeEditor {
   {
     // The records of unfinished series are in /etc/pve too.
     context.awaitOwnPmxcfs()
-    let renumbering = try RenumberingReader(context: context, request: request, methods: methods)
-      .read()
+    let reader = RenumberingReader(context: context, request: request, methods: methods)
+    if let machines = try reader.read() {
+      return try RenumberingRoute(machines: machines, methods: methods).run()
+    }
     // Without a daemon, nothing would load the steps.
-    let canTakeSteps = cluster != nil || renumbering != nil
-    var methods = canTakeSteps ? methods : methods.subtracting(.steps)
-    if renumbering == nil, needsNoRestart(for: request) { methods.remove(.restart) }
-    return try applyAttended(request, allowing: methods, on: renumbering)
+    var methods = cluster == nil ? methods.subtracting(.steps) : methods
+    if needsNoRestart(for: request) { methods.remove(.restart) }
+    return try ChangeRoute.run(request, allowing: methods, in: context)
   }
 
   /// True if a file that owns the cluster reaches a stopped node, which will start with it anyway.

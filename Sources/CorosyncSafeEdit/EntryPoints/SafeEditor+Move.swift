@@ -21,12 +21,12 @@ extension SafeEditor {
     // Without a member, the user has agreed to a restart of all nodes.
     let methods: ChangeMethods = move.member == nil ? [.steps, .restart] : .steps
     let reader = RenumberingReader(context: context, request: request, methods: methods)
-    guard let renumbering = try reader.read() else {
+    guard let machines = try reader.read() else {
       throw .impossible(
         "\"\(escaped(record.command))\" can't be finished, because the cluster runs another file",
         instead: "give it up: \(here: Cause.repair)")
     }
-    return try SafeEditor(context).applyAttended(request, allowing: methods, on: renumbering).file
+    return try RenumberingRoute(machines: machines, methods: methods).run().file
   }
 
   private var recordOfMove: (record: JobRecord, move: RepairRecord.Move)? {

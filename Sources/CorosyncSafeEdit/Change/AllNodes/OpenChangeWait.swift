@@ -26,6 +26,36 @@ struct OpenChangeWait: ReadsLocalNode {
   /// True if the observer is told what has become of changes that dead programs had left.
   var tellsResult = true
 
+  /// Waits for the changes that other programs have begun since the last settling; throws
+  /// ``SafeEditError/busy(_:)`` for one that only a recovery can end.
+  func awaitRunningPrograms() throws(SafeEditError) {
+    if isDryRun || plansFromRunningFile { return }
+    for entry in try rethrowing(store.openEntries()) {
+      if try needsRecovery(afterWaitingFor: entry) { throw .busy(entry) }
+    }
+  }
+
+  /// Gives the program or the guards of a change time to end it; returns true if it stays open, and
+  /// this node has to end it alone.
+  func needsRecovery(afterWaitingFor entry: JournalEntry) throws(SafeEditError) -> Bool {
+    if let seconds = entry.secondsToConfirm(at: clock.now()), seconds > 0 {
+      throw .awaitsWord(entry.id.description, secondsLeft: seconds)
+    }
+    try refuseBeforeSettling()
+    // All nodes complete this change together once they are connected.
+    if entry.isOfAllNodes, members.reach != nil, let state = try clusterState() {
+      let hasOtherMembers = state.joined.count > 1
+      if hasOtherMembers { try awaitSharedFile() } else { try run() }
+      return false
+    }
+    let journal = store.journal
+    if try rethrowing(journal.isHeldByLivingProcess(entry.id)) {
+      observer.report(.waitingForOther(entry))
+      _ = try rethrowing(journal.waitUntilReleased(entry.id, within: limit))
+    }
+    return try rethrowing(journal.entry(entry.id)).isOpen
+  }
+
   /// Waits for an interrupted change of all nodes, if this node has a record of one.
   func run() throws(SafeEditError) {
     if try rethrowing(store.openEntries()).contains(where: \.isOfAllNodes) { try runOnAllMembers() }

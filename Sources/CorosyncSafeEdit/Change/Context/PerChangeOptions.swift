@@ -12,6 +12,9 @@ struct PerChangeOptions: Sendable {
   /// The checks that don't refuse this change, for any reason.
   var forced: Set<CheckName> { checks.forced }
 
+  /// The request for which the cluster is being read; nil once it has a plan.
+  var unplannedRequest: EditRequest?
+
   /// The seconds in which the user must confirm this change; nil for no confirmation.
   var confirmWithin: Int?
 

@@ -89,7 +89,7 @@ struct ReloadWithoutChange: UsesEditContext {
     var runningFile: RunningFile?
     var warnings: [String] = []
     do throws(SafeEditError) {
-      runningFile = try RunningFileFinder(context: context).find(asksAll: false)
+      runningFile = try RunningFileFinder(context: context).findAfterSettling()
     } catch {
       warnings = [error.warningOfUnknownEdits]
     }

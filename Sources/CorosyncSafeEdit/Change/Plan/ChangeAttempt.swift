@@ -1,16 +1,6 @@
-/// The source of a request, which says how much of its way is behind it already.
-enum ChangeOrigin {
-  /// A command or a program: the change is reviewed, and the observer is asked.
-  case user
+import CorosyncStore
 
-  /// Work to which the user has agreed, such as a job; the change may still take steps.
-  case agreedWork
-
-  /// A series, which was planned and checked as a whole; the change is one write.
-  case step
-}
-
-/// What earlier attempts at a change have shown.
+/// One attempt at a change, with what earlier attempts have shown.
 struct ChangeAttempt {
   /// The places in which to look for the file that the cluster runs.
   enum Scope {
@@ -22,28 +12,52 @@ struct ChangeAttempt {
     case allMembers
   }
 
+  enum End<Outcome> {
+    case ended(Outcome)
+
+    /// Something suggests an edit by hand, so the next attempt reads all members.
+    case needsAllMembers
+
+    /// Another program was faster, and nothing was written.
+    ///
+    /// What it has written is taken as it is, unless the files had edits by hand before.
+    case overtaken(hadEdits: Bool)
+  }
+
   /// The number of times that a change is made again because others changed the file meanwhile.
   static let limit = 20
 
-  let origin: ChangeOrigin
-  var scope: Scope
+  let scope: Scope
 
   /// True if another program was faster than an earlier attempt.
-  private(set) var isRepeated = false
+  let isRepeated: Bool
+  let preflight: WritePreflight
 
-  /// True if the observer should be told which nodes were reached.
-  var announcesNodes: Bool { origin == .user && !isRepeated }
-
-  init(origin: ChangeOrigin, scope: Scope) {
-    self.origin = origin
-    self.scope = scope
-  }
-
-  /// Prepares the next attempt, after another program has changed what a situation had.
-  ///
-  /// What that program has written is taken as it is, unless the files had edits by hand before.
-  mutating func startOver(after situation: Situation) {
-    scope = situation.transition == nil ? .file : .allMembers
-    isRepeated = true
+  /// Makes attempts at a request until one ends; before each, settles what other programs have left.
+  static func repeating<Outcome>(
+    _ request: EditRequest, from scope: Scope, in context: EditContext,
+    _ body: (ChangeAttempt) throws(SafeEditError) -> End<Outcome>
+  ) throws(SafeEditError) -> Outcome {
+    var scope = scope
+    var isRepeated = false
+    for _ in 1...limit {
+      let preflight = WritePreflight.awaitingFile(in: context)
+      try context.refusingTypos(of: request).settle()
+      do throws(SafeEditError) {
+        switch try body(ChangeAttempt(scope: scope, isRepeated: isRepeated, preflight: preflight)) {
+        case .ended(let outcome): return outcome
+        case .needsAllMembers: scope = .allMembers
+        case .overtaken(let hadEdits):
+          scope = hadEdits ? .allMembers : .file
+          isRepeated = true
+        }
+      } catch {
+        // A program that began during this attempt has died, and the next attempt settles its change.
+        guard case .busy(let entry) = error,
+          (try? context.store.journal.isHeldByLivingProcess(entry.id)) == false
+        else { throw error }
+      }
+    }
+    throw .outrun(tries: limit)
   }
 }

@@ -10,7 +10,7 @@ struct ChangePlan {
     /// The daemons load a change that the file has already.
     case reload
 
-    /// One write and one reload, by ``SingleChange``.
+    /// One write and one reload, by ``Commit``.
     case write
 
     /// Several writes and reloads, by ``ChangeInSteps``.
@@ -140,7 +140,6 @@ extension ChangePlan {
       switch situation.work {
       case .nothing: ChangePlan(edit: situation.edit)
       case .reload: ChangePlan(edit: situation.edit, phases: [.reload])
-      case .step: ChangePlan(edit: situation.edit, phases: [.write])
       case .write: try writing(situation, methods, options)
       }
     if let transition = situation.transition { plan.start(with: transition) }
@@ -185,7 +184,7 @@ extension ChangePlan {
     }
     let edit = situation.edit
     let hasRunningCluster = edit.state != nil
-    guard hasRunningCluster, situation.work != .step else { return [] }
+    guard hasRunningCluster else { return [] }
     if options.perChange.role.isPreview { return [.steps] }
     // `/etc/pve` can't be written while all nodes are stopped.
     if edit.live.document.isOfProxmox == true, edit.plan.needsFullStop { return [.steps] }

@@ -4,8 +4,20 @@ import SystemPackage
 
 /// The phase that replaces edits by hand.
 extension ObservedMembers {
+  /// Runs the phases of a checked plan, except those that a job runs afterwards.
+  ///
+  /// Returns nil, with nothing written, if another program was faster.
+  func run(_ plan: ChangePlan) throws(SafeEditError) -> FileOutcome? {
+    guard plan.phases.first == .restoreRunningFile, let transition = situation.transition else {
+      return try bringIntoEffect(plan)
+    }
+    return try run(plan, after: transition)
+  }
+
   /// Puts the running file back, and then runs the rest of a plan; nil if the files have changed.
-  func run(_ plan: ChangePlan, after transition: Transition) throws(SafeEditError) -> FileOutcome? {
+  private func run(_ plan: ChangePlan, after transition: Transition) throws(SafeEditError)
+    -> FileOutcome?
+  {
     // This also leaves the connections to the nodes for the next step.
     try files?.waitForOtherChange()
     let edit = plan.edit
@@ -44,8 +56,17 @@ extension ObservedMembers {
     }
     let request = situation.request.with(.candidate(edit.bytes, base: file.document.bytes))
     do {
-      return try UnattendedChange(context: context, methods: methods.subtracting(.restart))
-        .write(request, scope: .file)
+      // The restored file can have another `config_version`, so the steps are planned from it.
+      return try ChangeAttempt.repeating(request, from: .file, in: context) {
+        attempt throws(SafeEditError) in
+        guard
+          var members = try Self.read(
+            for: request, allowing: methods.subtracting(.restart), attempt, context),
+          let plan = try members.planWithoutReview()
+        else { return .needsAllMembers }
+        if plan.changesFile, let reason = observer.interruption { throw .interrupted(reason) }
+        return members.end(with: try members.bringIntoEffect(plan))
+      }
     } catch {
       // The files no longer have the edit, so "nothing was written" would be wrong.
       let state = try? clusterState()

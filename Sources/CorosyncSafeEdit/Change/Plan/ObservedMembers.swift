@@ -2,42 +2,51 @@ import CorosyncConf
 import CorosyncStore
 
 /// Checks and carries out the plan of a change, for this node's file and the members that get it.
-struct ObservedMembers: ObservedNodes, UsesEditContext {
+struct ObservedMembers: UsesEditContext {
   let context: EditContext
 
   /// The ways of making the change that the user has allowed.
   let methods: ChangeMethods
 
   /// The writer of the files through which the change reaches the nodes.
-  let change: SingleChange
+  let commit: Commit
   private(set) var situation: Situation
   private let attempt: ChangeAttempt
-  private let preflight: WritePreflight
+  private let scope: ChangeAttempt.Scope
 
   /// The files that the plan replaces; nil before the check, and if it replaces none.
   private(set) var files: (any FilesToChange)?
 
-  /// Reads the situation.
-  static func observe(
+  /// Reads the situation; returns nil if that takes all members, and the attempt has a smaller scope.
+  static func read(
     for request: EditRequest, allowing methods: ChangeMethods, _ attempt: ChangeAttempt,
     _ context: EditContext
-  ) throws(SafeEditError) -> ObservedMembers {
-    let preflight = WritePreflight.awaitingFile(in: context)
+  ) throws(SafeEditError) -> ObservedMembers? {
     let reader = SituationReader(
-      context: context.waiving(request.waivedChecks), request: request, methods: methods)
-    var attempt = attempt
-    attempt.scope = reader.scope(for: attempt.scope)
-    let (situation, change) =
-      try attempt.origin == .step ? reader.readStep() : reader.read(attempt.scope)
-    let beginsWork = situation.work == .write || situation.work == .reload
-    if beginsWork, !context.perChange.role.isPreview {
-      try change.context.nameLookupCheck
+      context: context.waiving(request.waivedChecks).refusingTypos(of: request), request: request,
+      methods: methods)
+    let scope = reader.scope(for: attempt.scope)
+    guard let (situation, commit) = try reader.read(scope) else { return nil }
+    if situation.work != .nothing, !context.perChange.role.isPreview {
+      try commit.context.nameLookupCheck
         .refuseUnansweredNames(of: situation.edit.live, keptIn: situation.edit.candidate)
     }
-    // The context of `change` may plan from the running file, and then must not be used to write.
+    var perChange = commit.perChange
+    perChange.unplannedRequest = nil
+    // The context of `commit` may plan from the running file, and then must not be used to write.
     return ObservedMembers(
-      context: context.with(change.perChange), methods: methods, change: change,
-      situation: situation, attempt: attempt, preflight: preflight)
+      context: context.with(perChange), methods: methods, commit: commit, situation: situation,
+      attempt: attempt, scope: scope)
+  }
+
+  /// Returns the plan for the situation, without asking any node; throws if the change is refused.
+  func plan() throws(SafeEditError) -> ChangePlan {
+    try ChangePlan(for: situation, allowing: methods, context.planOptions)
+  }
+
+  /// Returns the end of the attempt, given the result of running its plan.
+  func end<Outcome>(with outcome: Outcome?) -> ChangeAttempt.End<Outcome> {
+    outcome.map { .ended($0) } ?? .overtaken(hadEdits: situation.transition != nil)
   }
 
   // MARK: Checking
@@ -46,8 +55,10 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
   ///
   /// Returns nil if the members turn out to have different files, so that the situation has to be
   /// read again from all of them.
-  mutating func check(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan? {
-    var plan = draft.warning(change.warningsOfCopies)
+  mutating func check(_ draft: ChangePlan, announcingNodes: Bool = false) throws(SafeEditError)
+    -> ChangePlan?
+  {
+    var plan = draft.warning(commit.warningsOfCopies)
     if role.isPreview || !plan.changesFile { return plan }
     if plan.phases.contains(.stopAll) {
       // Daemons that are stopped for a change don't reload it.
@@ -59,8 +70,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
       return plan.warning(check?.checks.warnings ?? [])
     }
 
-    let files = try change.reachFiles(
-      for: plan.edit, situation.request, after: preflight, isRepeated: attempt.isRepeated)
+    let files = try commit.reachFiles(for: plan.edit, situation.request, in: attempt)
     self.files = files
     // If there are unloaded edits, the files are known to differ, so they are not compared again.
     let hasUnloadedEdits = situation.transition != nil
@@ -68,9 +78,9 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
       let haveSameFiles = try refine(&plan, with: files)
       guard haveSameFiles else { return nil }
       guard plan.changesFile else { return plan }
-      if attempt.announcesNodes { files.announce(plan.edit) }
+      if announcingNodes, !attempt.isRepeated { files.announce(plan.edit) }
     }
-    plan.edit.delivery = change.delivery(of: plan.edit)
+    plan.edit.delivery = commit.delivery(of: plan.edit)
     plan.checks = try check(plan, on: files)
     return plan
   }
@@ -80,12 +90,10 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     -> NodeChecks
   {
     let edit = plan.edit
-    // The lookups and the quorum on the way were judged for the whole series.
-    if situation.work == .step { return try change.check(edit, on: files) }
     let contents = edit.intermediateContents.map(configuration) + [edit.candidate]
     // This comes first, because slow lookups also hold up the nodes' own checks.
     let ofLookups = try checkNameLookups(for: plan, loading: contents)
-    var checks = try change.check(edit, on: files)
+    var checks = try commit.check(edit, on: files)
     let ofQuorum = QuorumDip.warnings(through: [edit.live] + contents, in: edit.state)
     checks.warnings = plan.checks.warnings + ofLookups + checks.warnings + ofQuorum
     return checks
@@ -97,7 +105,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
   {
     let live = plan.edit.live
     let restored = plan.phases.contains(.restoreRunningFile) ? [live] : []
-    return try change.context.nameLookupCheck.run(loading: restored + contents, over: live)
+    return try commit.context.nameLookupCheck.run(loading: restored + contents, over: live)
   }
 
   /// Plans again if the other nodes know more than this one; returns false if their files differ.
@@ -107,29 +115,37 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
     switch try files.compare(with: situation.edit) {
     case .asExpected: return true
     // Only this node was read so far, so another attempt can read all members.
-    case .different where attempt.scope == .thisNode: return false
+    case .different where scope == .thisNode: return false
     case .different(let files): throw .differentFiles(files)
     case .revised(let edit): situation.edit = edit
     case .unchanged(let edit):
       situation.edit = edit
       situation.work = .nothing
     }
-    plan = try ChangePlan(for: situation, allowing: methods, context.planOptions)
-      .warning(change.warningsOfCopies)
+    plan = try self.plan().warning(commit.warningsOfCopies)
     return true
+  }
+
+  /// Checks the plan and completes it for work to which the user has agreed.
+  ///
+  /// Returns nil if the members have different files.
+  mutating func planWithoutReview() throws(SafeEditError) -> ChangePlan? {
+    var plan = try check(plan())
+    plan?.completeEdit(with: nil, confirmWithin: perChange.confirmWithin)
+    return plan
   }
 
   // MARK: Running
 
-  /// Carries out a checked plan; returns nil if the change has to start over.
-  func run(_ plan: ChangePlan) throws(SafeEditError) -> FileOutcome? {
-    switch (plan.phases.first, situation.transition, files) {
-    case (.restoreRunningFile, let transition?, _): try run(plan, after: transition)
-    case (.reload, _, _): .single(try reload(plan.edit))
-    case (.write, _, let files?):
-      try change.write(plan.edit, to: files, situation.request)
-        .map { .single(change.finish($0.adding(plan.checks.warnings))) }
-    case (.series(let kind), _, let files?): try runSeries(of: plan, kind, on: files)
+  /// Carries out a checked plan for files without edits by hand; returns nil if the change has to
+  /// start over.
+  func bringIntoEffect(_ plan: ChangePlan) throws(SafeEditError) -> FileOutcome? {
+    switch (plan.phases.first, files) {
+    case (.reload, _): .single(try reload(plan.edit))
+    case (.write, let files?):
+      try commit.write(plan.edit, to: files, situation.request)
+        .map { .single(commit.finish($0.adding(plan.checks.warnings))) }
+    case (.series(let kind), let files?): try runSeries(of: plan, kind, on: files)
     // The plan is empty, or has only phases that a job carries out later.
     default: try plan.preview(of: situation.request, in: context)
     }
@@ -144,7 +160,7 @@ struct ObservedMembers: ObservedNodes, UsesEditContext {
       let outcome = try ChangeInSteps(context: context)
         .run(plan.edit, kind, situation.request)
       switch outcome.adding(plan.checks.warnings) {
-      case .single(let whole): return .single(change.finish(whole))
+      case .single(let whole): return .single(commit.finish(whole))
       case .series(var series):
         series.checkedEdit = plan.edit
         return .series(series)

@@ -16,10 +16,10 @@ struct PlanReviewer: UsesEditContext {
   let methods: ChangeMethods
 
   /// True if the machines were renumbered first, so that the change must not be refused for its meaning.
-  let isOfRenumbering: Bool
+  var isOfRenumbering = false
 
-  /// See ``ChangePipeline/notesOfCopy``.
-  let notesOfCopy: [String]
+  /// The notes with which the plan of a copy explains why it takes the place of the user's request.
+  var notesOfCopy: [String] = []
 
   /// Throws if the meaning of a change refuses it, or if the members are in no state for new work.
   func review(_ plan: ChangePlan, in situation: Situation) throws(SafeEditError) -> Review {
@@ -29,8 +29,15 @@ struct PlanReviewer: UsesEditContext {
     return Review(shown: shown, warningsOfMembers: try checkMembers(for: plan))
   }
 
+  /// Returns a checked plan as the observer gets it; throws if a risk refuses it.
+  func completing(_ checked: ChangePlan, _ review: Review) throws(SafeEditError) -> ChangePlan {
+    var plan = checked.warning(try checkRisks(of: checked))
+    plan.completeEdit(with: presentation(of: plan, review), confirmWithin: perChange.confirmWithin)
+    return plan
+  }
+
   /// Throws if the nodes' checks of a plan have found a risk that refuses it; returns warnings.
-  func checkRisks(of plan: ChangePlan) throws(SafeEditError) -> [String] {
+  private func checkRisks(of plan: ChangePlan) throws(SafeEditError) -> [String] {
     guard plan.changesFile else { return [] }
     if isLoaded, isNewChange(plan) {
       let ofRollback = SharedFileRollbackCheck(localNode: localNode).objection(to: plan.edit)
@@ -49,8 +56,8 @@ struct PlanReviewer: UsesEditContext {
   }
 
   /// Returns what the screen needs besides a checked plan; nil if that leaves the file as it is.
-  func presentation(of plan: ChangePlan, _ review: Review?) -> PreparedEdit.Presentation? {
-    guard plan.changesFile, let review else { return nil }
+  private func presentation(of plan: ChangePlan, _ review: Review) -> PreparedEdit.Presentation? {
+    guard plan.changesFile else { return nil }
     let concernsCluster = cluster != nil || isOfRenumbering
     return PreparedEdit.Presentation(
       review: review.shown, workloads: concernsCluster ? localNode.setup.machine?.workloads() : nil,

@@ -5,9 +5,6 @@ struct Situation {
   /// What is missing until the members run the change.
   enum Work {
     case nothing, reload, write
-
-    /// The write of a content that a series has planned, and that needs no further steps.
-    case step
   }
 
   /// The nodes of a cluster that has lost members, because machines have new addresses already.

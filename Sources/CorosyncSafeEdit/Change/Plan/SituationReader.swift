@@ -6,7 +6,7 @@ import CorosyncStore
 /// Almost always all members have the file that runs, so it starts with this node, which needs no ssh.
 struct SituationReader: UsesEditContext {
   /// A situation, with the writer of the files through which its change reaches the nodes.
-  typealias Reading = (situation: Situation, change: SingleChange)
+  typealias Reading = (situation: Situation, commit: Commit)
 
   let context: EditContext
   let request: EditRequest
@@ -27,39 +27,33 @@ struct SituationReader: UsesEditContext {
     return role.isPreview || role.job != nil || request.setsVersion
   }
 
+  /// Returns nil if this node alone can't tell what the cluster runs.
+  ///
   /// Throws if the new content can't be made, or if an edit by hand is in its way.
-  func read(_ scope: ChangeAttempt.Scope) throws(SafeEditError) -> Reading {
+  func read(_ scope: ChangeAttempt.Scope) throws(SafeEditError) -> Reading? {
     var unreachable: [UnreachableNode] = []
     if scope != .file {
       let found = try finder.search(asksAll: scope == .allMembers)
       if let running = found.running { return try read(from: running) }
       unreachable = found.unreachable
     }
-    let obstacle = try SingleChange.obstacle(in: context)
+    let obstacle = try Commit.obstacle(in: context)
     // On Proxmox VE, a local copy that differs may be an edit by hand, which all members are asked
     // about.
-    if scope == .thisNode, obstacle?.isDifferentCopy == true { return try read(.allMembers) }
+    if scope == .thisNode, obstacle?.isDifferentCopy == true { return nil }
 
-    let change = try SingleChange.choosingFiles(in: context, despite: obstacle)
+    let commit = try Commit.choosingFiles(in: context, despite: obstacle)
     // An error is held back, because even a refusal can be a sign that the members run another
     // file.
-    let result = Result { () throws(SafeEditError) in try readFile(for: change) }
-    if scope == .thisNode, suggestsOtherFile(result) { return try read(.allMembers) }
+    let result = Result { () throws(SafeEditError) in try readFile(for: commit) }
+    if scope == .thisNode, suggestsOtherFile(result) { return nil }
     var situation = try result.get()
     if situation.work == .nothing {
       situation.warnings += unreachable.map { node in
         "the file of \(escaped(node.label)) was not compared: \(node.failure)"
       }
     }
-    return (situation, change)
-  }
-
-  /// Reads the situation of a step, which starts from the file that the step before has written.
-  func readStep() throws(SafeEditError) -> Reading {
-    let change = try SingleChange.choosingFiles(in: context)
-    let edit = try change.prepare(request)
-    let work: Situation.Work = edit.isUnchanged ? .nothing : .step
-    return (Situation(request: request, edit: edit, work: work), change)
+    return (situation, commit)
   }
 
   /// True if the other members may run another file than this node, and have to be asked.
@@ -87,10 +81,10 @@ struct SituationReader: UsesEditContext {
 // MARK: From the file on disk
 
 extension SituationReader {
-  private func readFile(for change: SingleChange) throws(SafeEditError) -> Situation {
-    var situation = Situation(request: request, edit: try change.prepare(request))
+  private func readFile(for commit: Commit) throws(SafeEditError) -> Situation {
+    var situation = Situation(request: request, edit: try commit.prepare(request))
     if let extended = removingLeftoverTimers(from: situation.edit.live) {
-      situation = Situation(request: extended, edit: try change.prepare(extended))
+      situation = Situation(request: extended, edit: try commit.prepare(extended))
     }
     situation.filesMayDiffer = perChange.acceptsDifferentFiles
     let othersMayLackFile = situation.filesMayDiffer && !store.backend.distributes
@@ -139,7 +133,7 @@ extension SituationReader {
     } else {
       situation = try self.situation(of: transition)
     }
-    return (situation, try SingleChange.choosingFiles(in: planning.context))
+    return (situation, try Commit.choosingFiles(in: planning.context))
   }
 
   /// Returns a preparation that starts from the running file, and not from the file on disk.

@@ -1,6 +1,8 @@
 import CorosyncConf
 
 /// Changes the file as a part of something to which the user has agreed, such as a job.
+///
+/// There is no review and no question. The plan only chooses between one ``Commit`` and a series.
 struct UnattendedChange: UsesEditContext {
   let context: EditContext
 
@@ -26,7 +28,7 @@ struct UnattendedChange: UsesEditContext {
       try records.refuseDuringSeries()
       return nil
     }
-    if !options.isDryRun { try ChangeRecovery(context: context).finishOpenChanges() }
+    try context.refusingTypos(of: request).settle()
     guard let series = try records.open().first else { return nil }
     guard try records.series(series, leadsToResultOf: request) else {
       throw try records.refusal(for: series)
@@ -35,11 +37,20 @@ struct UnattendedChange: UsesEditContext {
   }
 
   /// Plans, checks and makes a change, whatever else is unfinished.
-  func write(_ request: EditRequest, scope: ChangeAttempt.Scope = .thisNode) throws(SafeEditError)
-    -> FileOutcome
-  {
-    try ChangePipeline(context: context, request: request, origin: .agreedWork, methods: methods)
-      .run(lookingAt: scope).file
+  func write(_ request: EditRequest) throws(SafeEditError) -> FileOutcome {
+    let context = context.waiving(request.waivedChecks)
+    return try ChangeAttempt.repeating(request, from: .thisNode, in: context) {
+      attempt throws(SafeEditError) in
+      guard
+        var members = try ObservedMembers.read(for: request, allowing: methods, attempt, context),
+        let plan = try members.planWithoutReview()
+      else { return .needsAllMembers }
+      if options.isDryRun || !plan.changesFile {
+        return .ended(try plan.preview(of: request, in: context))
+      }
+      if let reason = observer.interruption { throw .interrupted(reason) }
+      return members.end(with: try members.run(plan))
+    }
   }
 }
 

@@ -95,20 +95,15 @@ struct ChangePreparation: UsesEditContext {
       // Only a change of this node's file without a reload works without asking the daemon.
       if options.isLoaded || !options.leavesOthers { try requireAskableDaemon() }
     }
-    try finishOpenChanges()
+    try context.openChangeWait.awaitRunningPrograms()
     let edit = try prepare(request)
     guard edit.objections.concernCluster else { return edit }
-    try finishOpenChanges()
+    try context.openChangeWait.awaitRunningPrograms()
     if edit.objections.preflight.contains(where: { $0.check == .version }) {
       waitForOtherNode(edit.live)
     }
     if edit.objections.preflight.contains(where: { $0.check == .links }) { waitForLinks() }
     return try prepare(request)
-  }
-
-  private func finishOpenChanges() throws(SafeEditError) {
-    if options.isDryRun || plansFromRunningFile { return }
-    try ChangeRecovery(context: context).finishOpenChanges()
   }
 
   /// Gives links time to connect again, which can take a moment after another change.

@@ -23,7 +23,7 @@ package struct NodeChecks: Sendable {
   /// The facts about the nodes that are worth knowing, one clause each.
   var notes: [String] = []
 
-  /// The problems that refuse only a user's own change; see ``PlanReviewer/checkRisks(of:)``.
+  /// The problems that refuse only a user's own change; see ``PlanReviewer/completing(_:_:)``.
   var risks: [Objection] = []
 
   /// The links that the change sets up, as the nodes see them.

@@ -1,6 +1,6 @@
 /// The checks of this node before any content is written: by a command, a job or a series.
 ///
-/// Add a check that must hold for all of them to ``check(_:)``. ``SingleChange`` calls that before it
+/// Add a check that must hold for all of them to ``check(_:)``. ``Commit`` calls that before it
 /// hands out the files to write.
 struct WritePreflight {
   private let leavesOthers: Bool

@@ -36,22 +36,7 @@ struct ChangeRecovery: UsesEditContext {
   /// Waits for the changes of running programs, and completes or undoes those of dead ones.
   func finishOpenChanges() throws(SafeEditError) {
     for entry in try rethrowing(store.openEntries()) {
-      if let seconds = entry.secondsToConfirm(at: clock.now()), seconds > 0 {
-        throw .awaitsWord(entry.id.description, secondsLeft: seconds)
-      }
-      try context.refuseBeforeSettling()
-      // All nodes complete this change together once they are connected.
-      if entry.isOfAllNodes, options.reach != nil, let state = try clusterState() {
-        let hasOtherMembers = state.joined.count > 1
-        if hasOtherMembers {
-          try context.openChangeWait.awaitSharedFile()
-        } else {
-          try context.openChangeWait.run()
-        }
-        continue
-      }
-      try rethrowing(wait(for: entry))
-      guard try rethrowing(store.journal.entry(entry.id)).isOpen else { continue }
+      guard try context.openChangeWait.needsRecovery(afterWaitingFor: entry) else { continue }
       observer.report(.recovering(entry))
       // An unfinished change is loaded even if the next one will not be.
       let loadingContext = context.loaded(by: context.daemon)
@@ -64,14 +49,6 @@ struct ChangeRecovery: UsesEditContext {
           SettledChange(name: store.name(ofChange: entry.id), node: nil, isKept: isKept))
       }
     }
-  }
-
-  /// Gives a running program that holds a change some time to finish it.
-  private func wait(for entry: JournalEntry) throws(StoreError) {
-    let journal = store.journal
-    guard try journal.isHeldByLivingProcess(entry.id) else { return }
-    observer.report(.waitingForOther(entry))
-    _ = try journal.waitUntilReleased(entry.id, within: options.lockLimit + options.proofLimit)
   }
 
   /// Completes or undoes one change, together with the other nodes if it needs them.

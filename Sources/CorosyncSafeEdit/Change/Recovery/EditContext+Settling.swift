@@ -2,12 +2,25 @@ import CorosyncConf
 import CorosyncStore
 
 extension EditContext {
-  /// Throws if the user's request is refused whatever becomes of the changes that are still open.
+  /// Waits for the changes of running programs, and completes or undoes those of dead ones.
   ///
-  /// Ending these replaces files and reloads the cluster, which a mere typo must not set off.
+  /// Does nothing in a dry run, or if the file can't be written.
+  func settle() throws(SafeEditError) {
+    guard !options.isDryRun, store.objection == nil else { return }
+    try ChangeRecovery(context: self).finishOpenChanges()
+  }
+
+  /// Returns a context that settles nothing for a request whose content is refused anyway.
+  ///
+  /// Settling replaces files and reloads the cluster, which a mere typo must not set off.
+  func refusingTypos(of request: EditRequest) -> EditContext {
+    adjusting { $0.unplannedRequest = request }
+  }
+
+  /// Throws if the unplanned request is refused whatever becomes of the changes that are still open.
   func refuseBeforeSettling() throws(SafeEditError) {
     // The same request may continue a series, whatever it would do to the file in between.
-    guard let request = options.requestOfUser,
+    guard let request = perChange.unplannedRequest,
       try rethrowing(store.journal.openSeries(of: store.file.realPath)).isEmpty,
       let refusal = refusal(of: request)
     else { return }

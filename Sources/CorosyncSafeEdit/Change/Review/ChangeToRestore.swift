@@ -56,3 +56,11 @@ package struct ChangeToRestore {
     return try SeparatedNode.first(after: change, in: store)?.objection(isForcible: false)
   }
 }
+
+extension EditRequest {
+  /// Throws if the request restores the file from before a change, and that is impossible.
+  func refuseImpossibleRestore(in store: ConfigurationStore) throws(SafeEditError) {
+    guard case .restore(let id) = content else { return }
+    try rethrowing(ChangeToRestore(id, in: store))?.refuseIfImpossible(keepingLaterChanges: false)
+  }
+}

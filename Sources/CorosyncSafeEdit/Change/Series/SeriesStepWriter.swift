@@ -17,22 +17,15 @@ struct SeriesStepWriter: UsesEditContext {
         from: configuration(base), to: new, confirmWithin: perChange.confirmWithin),
       let state = try clusterState(), state.joined.count > 1
     else {
-      return try make(origin.with(.candidate(content, base: base)), in: context)
+      return try Commit.run(origin.with(.candidate(content, base: base)), in: context)
     }
     let protected = try rethrowing(new.document.applying(timers.beginning), as: SafeEditError.edit)
-    let first = try make(origin.with(.candidate(protected.bytes, base: base)), in: context)
+    let first = try Commit.run(origin.with(.candidate(protected.bytes, base: base)), in: context)
     if case .uncertain = first.result { return first }
     if first.isRollbackHeld { return first }
     if options.isDryRun { return first }
     // A rollback changes the encryption too, and so leaves the timers as well.
     return remove(timers, after: first, origin)
-  }
-
-  private func make(_ request: EditRequest, in context: EditContext) throws(SafeEditError)
-    -> EditOutcome
-  {
-    try ChangePipeline(context: context, request: request, origin: .step).run(lookingAt: .file)
-      .file.withoutSteps
   }
 
   /// The new encryption can cut a node off just after its verification, and so make the next change
@@ -54,7 +47,7 @@ struct SeriesStepWriter: UsesEditContext {
       // The user sees this as a part of the first change, without an id of its own.
       let observer = ConfirmedObserver(base: observer, isInterruptible: false, hiding: [.written])
       let context = context.with(observer: observer).waiving(ShortTimers.checksWaivedAtEnd)
-      let last = try make(origin.with(.operations(operations)), in: context)
+      let last = try Commit.run(origin.with(.operations(operations)), in: context)
       if last.result == .unchanged { return first }
       if last.quorumChange == .lostAfterwards { return last }
       guard last.result == .verified else {

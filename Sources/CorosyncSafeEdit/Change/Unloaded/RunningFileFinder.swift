@@ -41,13 +41,22 @@ struct RunningFileFinder: UsesEditContext {
     try search(asksAll: asksAll).running
   }
 
+  /// Like ``find(asksAll:)`` from this node, for work that makes no ``ChangeAttempt``.
+  ///
+  /// The change that a dead program has left looks like an edit, so it is settled first.
+  func findAfterSettling() throws(SafeEditError) -> RunningFile? {
+    guard try lookHere()?.hasSignOfEdit == true else { return nil }
+    try context.settle()
+    return try find(asksAll: true)
+  }
+
   /// Returns the result of ``find(asksAll:)``, with the members that could not be asked.
   func search(asksAll: Bool) throws(SafeEditError)
     -> (running: RunningFile?, unreachable: [UnreachableNode])
   {
     guard let first = try lookHere(), asksAll || first.hasSignOfEdit else { return (nil, []) }
     // The change of another program looks like an edit until it is finished.
-    if !options.isDryRun { try ChangeRecovery(context: context).finishOpenChanges() }
+    try context.openChangeWait.awaitRunningPrograms()
     waitForSharedFile(after: first)
 
     var previous: (files: MemberFiles, members: [ClusterState.Member])?

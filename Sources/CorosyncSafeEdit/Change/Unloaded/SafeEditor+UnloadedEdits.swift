@@ -43,7 +43,7 @@ extension SafeEditor {
   /// Throws if this node's file has an edit that a job would load along with its own change.
   func refuseUnloadedEdit() throws(SafeEditError) {
     guard !perChange.checks.forcedByCaller.contains(.version),
-      let running = try RunningFileFinder(context: context).find(asksAll: false),
+      let running = try RunningFileFinder(context: context).findAfterSettling(),
       let edit = running.ownEdit
     else { return }
     let advised = UnloadedEditAdvisor(context: context, running: running).advised(edit)

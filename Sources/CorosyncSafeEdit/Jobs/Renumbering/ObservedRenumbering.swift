@@ -6,7 +6,7 @@ import FoundationEssentials
 ///
 /// The move is on record on all machines from its first step, so `recover` or the same command
 /// finishes it on any of them. It only goes forward, because the old addresses are gone.
-struct ObservedRenumbering: ObservedNodes, UsesEditContext {
+struct ObservedRenumbering: UsesEditContext {
   let context: EditContext
   let situation: Situation
   private var move: RepairRecord.Move
@@ -36,7 +36,8 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
 
   // MARK: Checking
 
-  mutating func check(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan? {
+  /// Lets every machine check what a plan means for it, and returns the plan with their answers.
+  mutating func check(_ draft: ChangePlan) throws(SafeEditError) -> ChangePlan {
     var plan = draft
     guard case .rejoin(let outsiders) = plan.phases.last else { return plan }
     let findings = try checkLinks(of: plan.edit.candidate)
@@ -122,7 +123,7 @@ struct ObservedRenumbering: ObservedNodes, UsesEditContext {
 
   // MARK: Running
 
-  func run(_ plan: ChangePlan) throws(SafeEditError) -> FileOutcome? {
+  func run(_ plan: ChangePlan) throws(SafeEditError) -> FileOutcome {
     // The check has prepared no repair if the plan lets no node rejoin.
     guard let repair else { return try plan.preview(of: situation.request, in: context) }
     guard case .stop(let outsiders) = plan.phases.first else {

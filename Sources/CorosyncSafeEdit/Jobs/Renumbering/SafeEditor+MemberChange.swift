@@ -50,7 +50,7 @@ extension SafeEditor {
         (try? store.journal.isHeldByLivingProcess(series)) == true ? nil : true
       }
     }
-    try ChangeRecovery(context: context).finishOpenChanges()
+    try context.settle()
     var wait = context.openChangeWait
     wait.acceptsDifferentFiles = true
     try wait.runOnAllMembers()

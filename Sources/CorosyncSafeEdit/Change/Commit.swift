@@ -5,7 +5,10 @@ import CorosyncStore
 ///
 /// A change replaces ``OneFile`` or the ``FilesOfAllNodes``. If its program dies after that,
 /// ``ChangeRecovery`` or the ``ChangeGuard`` of each node does the rest.
-struct SingleChange: UsesEditContext {
+///
+/// A series calls ``run(_:in:)``. A ``ChangePlan`` calls the same parts one by one, because the user
+/// is asked between the check and the write.
+struct Commit: UsesEditContext {
   let context: EditContext
 
   /// The reason why the local copies of Proxmox VE can't be changed; nil if there is none.
@@ -14,6 +17,56 @@ struct SingleChange: UsesEditContext {
   /// The copies that were edited on other nodes, which the change replaces.
   private let editedCopies: OtherNodesPreflight.EditedCopies
 
+  /// Commits a content that a series has planned, over the file as it is; a dry run only checks it.
+  static func run(_ request: EditRequest, in context: EditContext) throws(SafeEditError)
+    -> EditOutcome
+  {
+    let context = context.waiving(request.waivedChecks)
+    return try ChangeAttempt.repeating(request, from: .file, in: context) {
+      attempt throws(SafeEditError) in
+      let outcome = try choosingFiles(in: context).checkAndWrite(request, in: attempt)
+      return outcome.map { .ended($0) } ?? .overtaken(hadEdits: false)
+    }
+  }
+
+  /// Returns nil if another program was faster.
+  private func checkAndWrite(_ request: EditRequest, in attempt: ChangeAttempt)
+    throws(SafeEditError) -> EditOutcome?
+  {
+    var edit = try prepare(request)
+    if edit.isUnchanged { return outcome(.unchanged, of: edit, warningsOfCopies) }
+    guard edit.objections.isEmpty else { throw .refused(edit) }
+
+    let files = try reachFiles(for: edit, request, in: attempt)
+    switch try files.compare(with: edit) {
+    case .asExpected: break
+    case .different(let files): throw .differentFiles(files)
+    case .unchanged(let edit): return outcome(.unchanged, of: edit, warningsOfCopies)
+    case .revised(let revised): edit = revised
+    }
+    guard edit.objections.isEmpty else { throw .refused(edit) }
+    edit.delivery = delivery(of: edit)
+    edit.checks = try check(edit, on: files)
+    edit.checks.warnings = edit.checks.warnings.uniqued()
+    edit.secondsToConfirm = perChange.confirmWithin
+
+    if options.isDryRun { return outcome(.dryRun, of: edit, edit.checks.warnings) }
+    if let reason = observer.interruption { throw .interrupted(reason) }
+    return try write(edit, to: files, request).map { finish($0.adding(edit.checks.warnings)) }
+  }
+
+  /// Returns the outcome of a content that is not written.
+  private func outcome(_ result: EditOutcome.Result, of edit: PreparedEdit, _ warnings: [String])
+    -> EditOutcome
+  {
+    let warnings = (warnings + edit.delivery.warnings).uniqued()
+    return EditOutcome(result, edit, state: edit.state, warnings: warnings)
+  }
+}
+
+// MARK: The choice of files
+
+extension Commit {
   /// Returns the reason why the local copies of Proxmox VE can't be changed; nil if there is none.
   static func obstacle(in context: EditContext) throws(SafeEditError) -> ProxmoxFileChoice.Obstacle?
   {
@@ -25,13 +78,13 @@ struct SingleChange: UsesEditContext {
   ///
   /// A change writes the local copies first, which the nodes can roll back. If there is an obstacle
   /// to that, it writes only the shared file.
-  static func choosingFiles(in context: EditContext) throws(SafeEditError) -> SingleChange {
+  static func choosingFiles(in context: EditContext) throws(SafeEditError) -> Commit {
     try choosingFiles(in: context, despite: obstacle(in: context))
   }
 
   /// Makes the same choice for a caller that has looked for the obstacle already.
   static func choosingFiles(in context: EditContext, despite obstacle: ProxmoxFileChoice.Obstacle?)
-    throws(SafeEditError) -> SingleChange
+    throws(SafeEditError) -> Commit
   {
     var context = context
     var editedCopies = OtherNodesPreflight.EditedCopies()
@@ -49,7 +102,7 @@ struct SingleChange: UsesEditContext {
       let highest = editedCopies.copies.map(\.version).max() ?? 0
       context = context.adjusting { $0.highestCopyVersion = highest }
     }
-    return SingleChange(context: context, obstacle: obstacle?.reason, editedCopies: editedCopies)
+    return Commit(context: context, obstacle: obstacle?.reason, editedCopies: editedCopies)
   }
 
   /// Throws if the change depends on the rollback that only the local copies can promise.
@@ -75,7 +128,11 @@ struct SingleChange: UsesEditContext {
       try context.seriesRecords.refuseDuringSeries()
     }
   }
+}
 
+// MARK: The parts
+
+extension Commit {
   /// The warnings about nodes of Proxmox VE whose local copies could not be read.
   var warningsOfCopies: [String] { editedCopies.warnings }
 
@@ -98,12 +155,11 @@ struct SingleChange: UsesEditContext {
     return context.members.nodes(changedBy: edit).isEmpty ? .oneFile : .allNodes
   }
 
-  /// Connects to the nodes whose files a change replaces; `isRepeated` is false in the first attempt.
-  func reachFiles(
-    for edit: PreparedEdit, _ request: EditRequest, after preflight: WritePreflight,
-    isRepeated: Bool
-  ) throws(SafeEditError) -> any FilesToChange {
-    try preflight.check(edit)
+  /// Connects to the nodes whose files a change replaces.
+  func reachFiles(for edit: PreparedEdit, _ request: EditRequest, in attempt: ChangeAttempt)
+    throws(SafeEditError) -> any FilesToChange
+  {
+    try attempt.preflight.check(edit)
     let budget = TimeBudget(from: edit.live, to: edit.candidate)
     let context = context.with(options: options.allowing(budget))
     if let files = try FilesOfAllNodes.connect(for: edit, request, context) { return files }
@@ -115,7 +171,7 @@ struct SingleChange: UsesEditContext {
           + "another network first"
       )
     }
-    return OneFile(context: context, request: request, isRepeated: isRepeated)
+    return OneFile(context: context, request: request, isRepeated: attempt.isRepeated)
   }
 
   /// Brings a checked content into effect, or rolls it back.
