@@ -171,7 +171,7 @@ import Testing
 
 extension FailedMoveTests {
   /// A running cluster, on whose first node the user works.
-  private struct Cluster {
+  struct Cluster {
     typealias Reaction = @Sendable (EditEvent, inout World.State) -> Void
 
     let simulation: Simulation
@@ -236,9 +236,9 @@ extension FailedMoveTests {
     }
   }
 
-  private typealias Adjustment = @Sendable (inout EditOptions) -> Void
+  typealias Adjustment = @Sendable (inout EditOptions) -> Void
 
-  private struct Ending {
+  struct Ending {
     var file: FileOutcome?
     var objections: [Objection] = []
 

@@ -50,13 +50,3 @@ struct RollbackSettlingWait: ReadsLocalNode {
     members.reach?.keep(group)
   }
 }
-
-extension Configuration {
-  /// The pause after a step with this content, in which links between other nodes can become ready.
-  ///
-  /// It is two ping intervals, but at most 10 seconds.
-  var pauseAfterStep: Duration {
-    let interval = timers.pings.values.map(\.interval.rawValue).max() ?? 0
-    return .milliseconds(min(2 * Int(interval), 10_000))
-  }
-}

@@ -76,7 +76,9 @@ struct SeriesStepLoop: UsesEditContext {
         return outcome(.stopped(error))
       }
       position = next
-      if position != goal { cluster?.rest(for: configuration(plan.contents[next]).pauseAfterStep) }
+      if position != goal, let made = outcomes.last {
+        PauseAfterStep(localNode: localNode, members: context.members).run(after: made)
+      }
     }
     let warnings = records.close(held)
     // If quorum is lost by now, the last step counts as failed. On pmxcfs the record can't be
