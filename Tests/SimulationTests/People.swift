@@ -170,23 +170,15 @@ struct Person: EditObserver {
   let world: World
 
   /// Declines a harmful change after the warning that it can't be rolled back.
-  func confirm(_ edit: PreparedEdit) -> Bool {
-    readWarnings(of: edit)
-    return edit.delivery.promisesRollback || world.state.withLock { $0.harm == nil }
-  }
-
-  func confirm(_ migration: PreparedMigration) -> Bool {
-    readWarnings(of: migration.edit)
-    return true
-  }
-
-  private func readWarnings(of edit: PreparedEdit) {
+  func confirm(_ plan: ChangePreview) -> Bool {
+    if case .otherWork = plan.subject {
+      read(plan.warnings)
+      return true
+    }
+    guard let edit = plan.edit else { return true }
     read(edit.checks.warnings)
-  }
-
-  func confirmJob(_ preview: ChangePreview) -> Bool {
-    read(preview.warnings)
-    return true
+    let mayNotRollBack = !edit.takesLinkSteps && !edit.delivery.promisesRollback
+    return !mayNotRollBack || world.state.withLock { $0.harm == nil }
   }
 
   func read(_ warnings: [String]) {
@@ -195,6 +187,13 @@ struct Person: EditObserver {
 
   func goOn(with step: SeriesStep) -> Bool { true }
   func report(_ event: EditEvent) {
+    switch event {
+    // These hold whole files, which take long to describe.
+    case .planned, .willRestart: return
+    case .waitingForConfirmation:
+      return world.state.withLock { $0.tell("event: waiting to confirm") }
+    default: break
+    }
     world.state.withLock { $0.tell("event: \(event)".prefix(200).description) }
     guard case .step(let step) = event, !step.isPartOfJob else { return }
     world.state.withLock { $0.announce(step: step.title, isUndone: step.isUndone) }

@@ -164,8 +164,7 @@ import Testing
 }
 
 private struct FirstStepOnly: EditObserver {
-  func confirm(_ edit: PreparedEdit) -> Bool { true }
-  func confirm(_ migration: PreparedMigration) -> Bool { true }
+  func confirm(_ plan: ChangePreview) -> Bool { true }
   func goOn(with step: SeriesStep) -> Bool { step.number == 1 }
   func report(_ event: EditEvent) {}
 }

@@ -199,9 +199,11 @@ extension SafeEditor {
     throw .impossible("\(call) has no dry run", instead: "call it without isDryRun")
   }
 
-  /// Throws if the observer says no to ending a change; our commands have no question for that.
+  /// Throws if the observer says no to ending a change.
   private func requireConsent(to title: String) throws(SafeEditError) {
-    guard observer.ofPlans != nil || observer.goOn(with: SeriesStep(number: 1, of: [title])) else {
+    var step = SeriesStep(number: 1, of: [title])
+    step.endsOpenChange = true
+    guard observer.goOn(with: step) else {
       throw .workDeclined("the observer has declined to \(title)")
     }
   }

@@ -42,14 +42,9 @@ private final class CancellableObserver: EditObserver {
     isCancelled.load(ordering: .relaxed) ? "the task was cancelled" : base.interruption
   }
 
-  func confirm(_ edit: PreparedEdit) -> Bool { base.confirm(edit) }
-  func confirm(_ edit: PreparedEdit, on nodes: [String]) -> Bool { base.confirm(edit, on: nodes) }
-  func confirm(_ migration: PreparedMigration) -> Bool { base.confirm(migration) }
-  func confirmRestart(_ restart: PreparedRestart) -> Bool { base.confirmRestart(restart) }
-  func confirmJob(_ preview: ChangePreview) -> Bool { base.confirmJob(preview) }
+  var showsWaits: Bool { base.showsWaits }
+
+  func confirm(_ plan: ChangePreview) -> Bool { base.confirm(plan) }
   func goOn(with step: SeriesStep) -> Bool { base.goOn(with: step) }
   func report(_ event: EditEvent) { base.report(event) }
-  func willWrite() { base.willWrite() }
-  func willRestart(after outcome: FileOutcome) { base.willRestart(after: outcome) }
-  func willWait(forCommandOn machine: String) { base.willWait(forCommandOn: machine) }
 }

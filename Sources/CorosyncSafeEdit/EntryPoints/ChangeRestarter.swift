@@ -126,7 +126,7 @@ final class ChangeRestarter {
 
   /// Restarts the nodes that need it, which they can tell only with the new file.
   func restartIfNeeded(after file: FileOutcome, asks: Bool) -> ChangeOutcome {
-    if !runner.options.isDryRun { runner.observer.willRestart(after: file) }
+    if !runner.options.isDryRun { runner.observer.report(.willRestart(after: file)) }
     return ChangeOutcome(file: file, restart: run(.restart(onlyIfNeeded: true), asks: asks))
   }
 
@@ -134,11 +134,11 @@ final class ChangeRestarter {
   func run(_ job: ClusterJob, asks: Bool) -> ChangeOutcome.Restart {
     prepareAndRun(job) { prepared in
       guard prepared.hasWork else { return true }
-      var restart = PreparedRestart(
-        edit: prepared.edit, plan: prepared.shownPlan,
-        preview: runner.preview(of: prepared), wasAnnounced: !asks)
-      restart.isDryRun = runner.options.isDryRun
-      return runner.observer.confirmRestart(restart)
+      let plan = ChangePreview(
+        runner.plan(of: prepared), of: .restart(prepared.shownPlan.daemons), edit: prepared.edit)
+      if asks, !runner.options.isDryRun { return runner.observer.confirm(plan) }
+      runner.observer.report(.planned(plan))
+      return true
     }
   }
 

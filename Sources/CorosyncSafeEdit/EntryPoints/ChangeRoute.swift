@@ -53,7 +53,7 @@ struct ChangeRoute: UsesEditContext {
       else { return .needsAllMembers }
 
       if options.isDryRun || !plan.changesFile {
-        if plan.changesFile { observer.ofPlans?.show(plan.edit) }
+        if plan.changesFile { observer.report(.planned(plan.edit.preview)) }
         return .ended((plan, try plan.preview(of: request, in: context)))
       }
       try confirmation.ask(about: plan)

@@ -95,7 +95,7 @@ final class CommandTurn {
       }
       attempts += 1
       // In the first attempts, the other command may just be about to let go.
-      if attempts == 3 { observer.willWait(forCommandOn: machine) }
+      if attempts == 3 { observer.report(.waitingForCommand(on: machine)) }
       clock.sleep(for: .milliseconds(500))
     }
     return attempts > 0

@@ -83,7 +83,7 @@ package struct RecoveryRunner {
       return outcome
     }
     if let open = try? editor.openEntries(), !open.isEmpty {
-      editor.observer.ofPlans?.show(editor.planToRecover(open, going: direction))
+      editor.observer.report(.planned(ChangePreview(editor.planToRecover(open, going: direction))))
     }
     outcome.changes = try editor.recover(isKeeping: direction == .stay)
     let series = try editor.openSeries().first

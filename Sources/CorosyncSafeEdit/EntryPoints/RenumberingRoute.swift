@@ -22,7 +22,7 @@ struct RenumberingRoute: UsesEditContext {
     plan = try reviewer.completing(plan, review)
 
     if options.isDryRun {
-      observer.ofPlans?.show(plan.edit)
+      observer.report(.planned(plan.edit.preview))
       return ChangeOutcome(file: try plan.preview(of: request, in: context)).following(plan)
     }
     var confirmation = PlanConfirmation(observer: observer, request: request)

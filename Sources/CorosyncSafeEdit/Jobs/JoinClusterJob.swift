@@ -30,9 +30,6 @@ struct JoinClusterJob: Job {
 
   fileprivate var isNewCluster: Bool { newcomer == nil }
 
-  /// The new machines get the last content, even if the members' file stays as it is.
-  var writtenContents: [Data] { contents.suffix(1) }
-
   var steps: [any JobStep] {
     let stop: any JobStep = StopServicesOnNewcomers(job: self)
     let join: [any JobStep] = [SendFilesToNewcomers(job: self), StartCorosync()]

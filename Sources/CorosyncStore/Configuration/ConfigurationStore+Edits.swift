@@ -48,14 +48,6 @@ extension EntryID {
 }
 
 extension Snapshot {
-  /// Creates the stand-in for a file that does not exist yet; it has no content and no links.
-  package init(ofMissingFile path: FilePath) {
-    let status = FileStatus(
-      kind: .regular, inode: 0, device: 0, size: 0, modified: .zero, permissions: 0, user: 0,
-      group: 0, linkCount: 0)
-    self.init(path: path, bytes: [], status: status)
-  }
-
   /// Returns the snapshot as it will be after the file has got another content.
   package func with(bytes: [UInt8]) -> Snapshot {
     Snapshot(path: path, bytes: bytes, status: status)

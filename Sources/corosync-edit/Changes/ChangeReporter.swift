@@ -3,7 +3,7 @@ import CorosyncSafeEdit
 import CorosyncStore
 
 /// Shows the user a change, and asks for a confirmation.
-struct ChangeReporter: WaitObserver, PlanObserver {
+struct ChangeReporter: EditObserver {
   private let screen: PlanScreen
   private let composer: PlanComposer
 
@@ -56,32 +56,36 @@ struct ChangeReporter: WaitObserver, PlanObserver {
 
   var interruption: String? { signals?.reason }
 
-  func willWrite() { signals?.willWrite() }
-
   /// Completes the list of steps when a job has ended.
   func didEnd(_ job: JobOutcome) {
     if job.result == .done { progress.finish(stepCount: job.steps.count) }
   }
 
-  func willWait(forCommandOn machine: String) {
-    console.note("waiting for another corosync-edit command on \(escaped(machine)) to finish")
-  }
-
-  func willRestart(after outcome: FileOutcome) {
-    showFileOutcome(outcome)
-    signals?.mayEnd(saying: [ChangeOutcomePrinter.stateBeforeRestart])
-  }
-
   // MARK: Plans and questions
 
-  func show(_ plan: ShownPlan) { screen.show(plan) }
+  func confirm(_ plan: ChangePreview) -> Bool { present(plan, asks: !isConfirmed) }
 
-  func show(_ edit: PreparedEdit) { if showsPlans { screen.show(plan(of: edit)) } }
+  /// Shows a plan about which nobody is asked.
+  private func show(_ preview: ChangePreview) {
+    switch (preview.subject, preview.edit) {
+    case (.change, let edit?): if showsPlans { screen.show(plan(of: edit)) }
+    default: _ = present(preview, asks: false)
+    }
+  }
 
-  func confirm(_ edit: PreparedEdit) -> Bool {
-    screen.startOver()
-    let question = isConfirmed ? nil : edit.question(about: action)
-    return screen.confirm(plan(of: edit), asking: question, or: editAgain)
+  /// Shows a plan; returns false if it `asks`, and the user does not agree.
+  private func present(_ preview: ChangePreview, asks: Bool) -> Bool {
+    switch (preview.subject, preview.edit) {
+    case (.restart(let daemons), _) where !asks && screen.hasAnnounced(daemons): return true
+    // If a restart belongs to a change of the file, the plan of that change shows both.
+    case (.restart, let edit?) where edit.restarts.shown != nil, (.change, let edit?):
+      screen.startOver()
+      let question = asks ? edit.question(about: action) : nil
+      return screen.confirm(plan(of: edit), asking: question, or: editAgain)
+    case (.restart, _):
+      return screen.confirm(preview.plan, asking: asks ? preview.plan.questionOfRestart : nil)
+    default: return screen.confirm(preview.plan, asking: asks ? "Continue?" : nil)
+    }
   }
 
   private func plan(of edit: PreparedEdit) -> ShownPlan {
@@ -90,23 +94,9 @@ struct ChangeReporter: WaitObserver, PlanObserver {
     return plan
   }
 
-  func confirm(_ migration: PreparedMigration) -> Bool { confirm(migration.edit) }
-
-  func confirmRestart(_ restart: PreparedRestart) -> Bool {
-    let needsNoAnswer = isConfirmed || restart.wasAnnounced
-    // An earlier plan may have shown all that the restart does.
-    if needsNoAnswer, screen.hasAnnounced(restart.plan.daemons) { return true }
-    // If the restart belongs to a change of the file, the plan of that change shows both.
-    if let edit = restart.edit, edit.restarts.shown != nil { return confirm(edit) }
-    let plan = restart.preview.plan
-    return screen.confirm(plan, asking: needsNoAnswer ? nil : plan.questionOfRestart)
-  }
-
-  func confirmJob(_ preview: ChangePreview) -> Bool {
-    screen.confirm(preview.plan, asking: isConfirmed ? nil : "Continue?")
-  }
-
   func goOn(with step: SeriesStep) -> Bool {
+    // To type `confirm`, `rollback` or `recover` is the answer.
+    if step.endsOpenChange { return true }
     if asksAtEachStep {
       // The question can stay open for long, so the cluster is looked at only when a signal comes.
       signals?.mayEnd(before: step) { finalLines(before: step) }
@@ -125,17 +115,11 @@ struct ChangeReporter: WaitObserver, PlanObserver {
 
   // MARK: Progress
 
-  func didEnd(_ step: SeriesStep, succeeded: Bool) { progress.end(step, succeeded: succeeded) }
-
-  func didSettle(_ change: SettledChange) {
-    console.note(change.description)
-    Invocation.settled?.add(change)
-  }
-
-  func didRollBack(_ step: SeriesStep) { progress.endRollback(of: step) }
-
   func report(_ event: EditEvent) {
     switch event {
+    case .planned(let plan): show(plan)
+    case .waitingForCommand(let machine):
+      console.note("waiting for another corosync-edit command on \(escaped(machine)) to finish")
     case .reached(let nodes, let version, let haveOneFile):
       let names = list(nodes.map { escaped($0) })
       if haveOneFile {
@@ -159,6 +143,9 @@ struct ChangeReporter: WaitObserver, PlanObserver {
       console.note(
         "change \(nameOfChange(entry.id)) was left unfinished; completing or rolling it back first")
       signals?.mayEnd(saying: UnfinishedWorkAdvisor(stopped: .change).lines, .uncertain)
+    case .settled(let change):
+      console.note(change.description)
+      Invocation.settled?.add(change)
     case .settling(let id):
       let name = EntryID(id).map(nameOfChange) ?? id
       console.note("waiting for the nodes to finish the previous change, \(name)")
@@ -171,14 +158,25 @@ struct ChangeReporter: WaitObserver, PlanObserver {
     case .startingOver:
       console.note("the file was changed by someone else; starting over")
       signals?.mayEnd()
+    case .willWrite: signals?.willWrite()
     case .written: progress.stage("written; the old content is saved")
     case .step(let step): progress.begin(step)
+    case .stepEnded(let step, let succeeded): progress.end(step, succeeded: succeeded)
+    case .stepRolledBack(let step): progress.endRollback(of: step)
     case .reloading: progress.stage("reloading")
     case .reloadingForPings:
       progress.stage("reloading again for the new ping timers")
     case .proving(let version): progress.stage("waiting for every member to run version \(version)")
-    // The methods of `WaitObserver` are told more about these waits.
-    case .waitingFor, .waitingForWord: break
+    case .stillWaiting(let clause): progress.stage(clause)
+    // `stillWaiting` says more about this wait.
+    case .waitingFor: break
+    case .waitingForConfirmation(let step, let seconds): announceWait(of: seconds, for: step)
+    case .holdChanged([]): console.note("the rollback is no longer held")
+    case .holdChanged(let reasons):
+      console.complain(reasons.map { "warning: the rollback is held, because \($0)" })
+    case .willRestart(let outcome):
+      showFileOutcome(outcome)
+      signals?.mayEnd(saying: [ChangeOutcomePrinter.stateBeforeRestart])
     case .rollingBack(let reasons): willRollBack(for: reasons)
     }
   }
@@ -199,21 +197,13 @@ struct ChangeReporter: WaitObserver, PlanObserver {
     return console.showsProgress || wantsDetails
   }
 
-  func isWaiting(for state: AwaitedState) { progress.stage(state.description) }
-
-  func willAwaitConfirmation(of step: EditOutcome) {
-    guard case .unconfirmed(let seconds) = step.result else { return }
+  private func announceWait(of seconds: Int, for step: EditOutcome) {
     let text = OutcomeText(outcome: step, path: path)
     signals?.willAwaitConfirmation()
     console.note([
       "all steps are rolled back in \(seconds) s unless \(text.wayToConfirm)",
       "use another terminal for that; Ctrl-C here rolls all steps back now",
     ])
-  }
-
-  func holdDidChange(to reasons: [String]) {
-    if reasons.isEmpty { return console.note("the rollback is no longer held") }
-    console.complain(reasons.map { "warning: the rollback is held, because \($0)" })
   }
 }
 

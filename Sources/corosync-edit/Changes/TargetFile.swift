@@ -163,8 +163,9 @@ final class TargetFile: Sendable {
     _ options: EditOptions = EditOptions(), signals: StopSignals? = nil, onlyReloads: Bool = false
   ) -> SafeEditor {
     let composer = PlanComposer(for: console, onlyReloads: onlyReloads)
+    // `reload` has no question.
     let reporter = ChangeReporter(
-      composer, of: path, on: screen, isConfirmed: false, signals: signals)
+      composer, of: path, on: screen, isConfirmed: onlyReloads, signals: signals)
     return editor(options, observer: reporter)
   }
 }

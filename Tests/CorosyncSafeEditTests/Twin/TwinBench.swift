@@ -156,13 +156,8 @@ final class Witness: EditObserver {
   func whenAsked(_ body: @Sendable @escaping () -> Bool) { answer.withLock { $0 = body } }
   func whenTold(_ body: @Sendable @escaping (EditEvent) -> Void) { onEvent.withLock { $0 = body } }
 
-  func confirm(_ edit: PreparedEdit) -> Bool {
-    words.withLock { $0.append("confirm") }
-    return answer.withLock { $0 }()
-  }
-
-  func confirm(_ migration: PreparedMigration) -> Bool {
-    words.withLock { $0.append("confirm steps") }
+  func confirm(_ plan: ChangePreview) -> Bool {
+    words.withLock { $0.append(plan.edit?.takesLinkSteps == true ? "confirm steps" : "confirm") }
     return answer.withLock { $0 }()
   }
 
@@ -173,11 +168,13 @@ final class Witness: EditObserver {
   }
 
   func report(_ event: EditEvent) {
-    words.withLock { $0.append(Self.word(for: event)) }
+    guard let word = Self.word(for: event) else { return }
+    words.withLock { $0.append(word) }
     onEvent.withLock { $0 }(event)
   }
 
-  private static func word(for event: EditEvent) -> String {
+  /// Returns nil for the events that only serve the screen.
+  private static func word(for event: EditEvent) -> String? {
     switch event {
     case .waitingForOther: "waiting"
     case .waitingForLock: "waiting for the lock"
@@ -195,8 +192,11 @@ final class Witness: EditObserver {
     case .reloadingForPings: "reloading for pings"
     case .proving(let version): "proving \(version)"
     case .waitingFor(let node): "waiting for \(node)"
-    case .waitingForWord: "waiting for a word"
+    case .waitingForConfirmation: "waiting for a word"
     case .rollingBack: "rolling back"
+    case .planned, .waitingForCommand, .settled, .willWrite, .stepEnded, .stepRolledBack,
+      .stillWaiting, .holdChanged, .willRestart:
+      nil
     }
   }
 }

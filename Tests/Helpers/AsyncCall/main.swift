@@ -18,8 +18,7 @@ func preview() async throws -> ChangePreview? {
 
 /// Has only the methods that the protocol requires, and says no to each question.
 struct Refuser: EditObserver {
-  func confirm(_ edit: PreparedEdit) -> Bool { refuse() }
-  func confirm(_ migration: PreparedMigration) -> Bool { refuse() }
+  func confirm(_ plan: ChangePreview) -> Bool { refuse() }
   func goOn(with step: SeriesStep) -> Bool { refuse() }
   func report(_ event: EditEvent) {}
 

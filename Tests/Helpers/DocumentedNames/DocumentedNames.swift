@@ -61,10 +61,7 @@ enum DocumentedNames {
 
   struct Observer: EditObserver {
     var interruption: String? { nil }
-    func confirm(_ edit: PreparedEdit) -> Bool { true }
-    func confirm(_ migration: PreparedMigration) -> Bool { true }
-    func confirmRestart(_ restart: PreparedRestart) -> Bool { true }
-    func confirmJob(_ preview: ChangePreview) -> Bool { true }
+    func confirm(_ plan: ChangePreview) -> Bool { true }
     func goOn(with step: SeriesStep) -> Bool { true }
     func report(_ event: EditEvent) {}
   }

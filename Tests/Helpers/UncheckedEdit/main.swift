@@ -13,9 +13,7 @@ import SystemPackage
 struct Printer: EditObserver {
   let diesWhenWritten: Bool
 
-  func confirm(_ edit: PreparedEdit) -> Bool { true }
-
-  func confirm(_ migration: PreparedMigration) -> Bool { true }
+  func confirm(_ plan: ChangePreview) -> Bool { true }
   func goOn(with step: SeriesStep) -> Bool { true }
 
   func report(_ event: EditEvent) {
@@ -26,6 +24,7 @@ struct Printer: EditObserver {
     case .reloading: print("reloading")
     case .proving(let version): print("proving \(version)")
     case .rollingBack(let reasons): print("rolling back: \(reasons.joined(separator: "; "))")
+    case .willWrite, .settled: break
     default: print("other")
     }
   }

@@ -17,8 +17,7 @@ import Testing
 
     init(allowsSteps: Bool) { self.allowsSteps = allowsSteps }
 
-    func confirm(_ edit: PreparedEdit) -> Bool { refuse(edit.preview.description) }
-    func confirm(_ migration: PreparedMigration) -> Bool { confirm(migration.edit) }
+    func confirm(_ plan: ChangePreview) -> Bool { refuse(plan.description) }
     func goOn(with step: SeriesStep) -> Bool { allowsSteps || refuse(step.title) }
     func report(_ event: EditEvent) {}
 
@@ -126,8 +125,6 @@ import Testing
   /// The seeds choose both forms of each job.
   @Test(arguments: kinds.values.sorted { $0.rawValue < $1.rawValue }, [false, true])
   func aJobIsDeclined(kind: SimulatedJob.Kind, allowsSteps: Bool) {
-    // A plain restart writes no file, so only `goOn` is asked.
-    if kind == .restart, allowsSteps { return }
     for seed in UInt64(1)...8 {
       let job = Self.job(kind, seed: seed)
       expectObeyed(on: job, allowsSteps: allowsSteps) { program, observer in

@@ -176,8 +176,7 @@ private struct Killer: EditObserver {
 
   var interruption: String? { nil }
 
-  func confirm(_ edit: PreparedEdit) -> Bool { true }
-  func confirm(_ migration: PreparedMigration) -> Bool { true }
+  func confirm(_ plan: ChangePreview) -> Bool { true }
   func goOn(with step: SeriesStep) -> Bool { true }
 
   func report(_ event: EditEvent) {

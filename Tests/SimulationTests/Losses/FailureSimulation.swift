@@ -346,14 +346,12 @@ private struct WaitingUser: EditObserver {
 
   var interruption: String? { person.interruption }
 
-  func confirm(_ edit: PreparedEdit) -> Bool { person.confirm(edit) }
-  func confirm(_ migration: PreparedMigration) -> Bool { person.confirm(migration) }
-  func confirmJob(_ preview: ChangePreview) -> Bool { person.confirmJob(preview) }
+  func confirm(_ plan: ChangePreview) -> Bool { person.confirm(plan) }
   func goOn(with step: SeriesStep) -> Bool { true }
 
   func report(_ event: EditEvent) {
     person.report(event)
-    if case .waitingForWord = event { run.course.withLock { $0.wasWaiting = true } }
+    if case .waitingForConfirmation = event { run.course.withLock { $0.wasWaiting = true } }
   }
 }
 

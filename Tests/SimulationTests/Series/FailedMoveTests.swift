@@ -144,7 +144,7 @@ import Testing
       let result = cluster.apply(Self.move()) {
         $0.confirmWithin = 60
       } on: { event, state in
-        guard case .waitingForWord = event else { return }
+        guard case .waitingForConfirmation = event else { return }
         for node in state.nodes { node.files.put(Node.file, Self.file(version: 30)) }
       }
       #expect(result.series?.version == 30)
@@ -256,8 +256,7 @@ extension FailedMoveTests {
     let world: World
     let reaction: Cluster.Reaction
 
-    func confirm(_ edit: PreparedEdit) -> Bool { true }
-    func confirm(_ migration: PreparedMigration) -> Bool { true }
+    func confirm(_ plan: ChangePreview) -> Bool { true }
     func goOn(with step: SeriesStep) -> Bool { true }
     func report(_ event: EditEvent) { world.state.withLock { reaction(event, &$0) } }
   }

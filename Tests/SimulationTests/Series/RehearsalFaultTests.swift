@@ -55,18 +55,17 @@ import Testing
 
     init(_ world: World) { self.world = world }
 
-    func confirm(_ edit: PreparedEdit) -> Bool {
+    func confirm(_ plan: ChangePreview) -> Bool {
       let program = program.withLock { $0 }
       let state = world.state.withLock { $0 }
       guard !state.programs[program].isDead else { return false }
       let asked = Question(
-        warnings: edit.checks.warnings,
+        warnings: plan.edit?.checks.warnings ?? [],
         followsUnfinishedRehearsal: state.hasUnfinishedRehearsal(of: program))
       question.withLock { $0 = asked }
       return false
     }
 
-    func confirm(_ migration: PreparedMigration) -> Bool { confirm(migration.edit) }
     func goOn(with step: SeriesStep) -> Bool { false }
     func report(_ event: EditEvent) {}
   }

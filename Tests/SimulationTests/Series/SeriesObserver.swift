@@ -19,17 +19,14 @@ final class SeriesObserver: EditObserver {
   var interruption: String? { person.interruption }
 
   /// Declines after the warning that the change can't be rolled back.
-  func confirm(_ edit: PreparedEdit) -> Bool {
+  func confirm(_ plan: ChangePreview) -> Bool {
+    guard let edit = plan.edit else { return true }
+    if edit.takesLinkSteps { run.knowledge.withLock { $0.steps = edit.steps.map(\.bytes) } }
     let isPremature = run.world.state.withLock { state in
       !state.programs[program].isDead && state.hasUnfinishedRehearsal(of: program)
     }
     if isPremature { run.fail(["the user was asked after a rehearsal that had not ended"]) }
     return edit.delivery.promisesRollback
-  }
-
-  func confirm(_ migration: PreparedMigration) -> Bool {
-    run.knowledge.withLock { $0.steps = migration.migration.steps.map(\.bytes) }
-    return confirm(migration.edit)
   }
 
   func goOn(with step: SeriesStep) -> Bool { true }
@@ -38,7 +35,7 @@ final class SeriesObserver: EditObserver {
     if run.world.state.withLock({ $0.programs[program].isDead }) { return }
     person.report(event)
     switch event {
-    case .waitingForWord: run.askToConfirm()
+    case .waitingForConfirmation: run.askToConfirm()
     case .rollingBack: hasSeenFailure.withLock { $0 = true }
     case .step(let step) where !step.isUndone && run.series.isInSteps:
       if hasSeenFailure.withLock({ $0 }) { run.fail(["step \(step.number) followed a failed one"]) }

@@ -160,7 +160,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       guard bytes == edit.snapshot.bytes, contents == [Data(bytes)] else { return nil }
       if let reason = observer.interruption { throw .interrupted(reason) }
     }
-    observer.willWrite()
+    observer.report(.willWrite)
     isStaged = try stage(edit, as: id, rollbackVersion: version + 1)
     guard isStaged else { return nil }
     var change = ChangeOfAllNodes(

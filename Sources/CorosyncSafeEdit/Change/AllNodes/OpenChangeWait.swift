@@ -90,9 +90,10 @@ struct OpenChangeWait: ReadsLocalNode {
     let settled = try settle(group)
     for (node, change) in unattended where tellsResult {
       let isKept = settled.contains { $0.node === node && $0.view.lastKeptChange == change.entry }
-      observer.ofPlans?.didSettle(
-        SettledChange(
-          name: change.name, node: node.target == nil ? nil : node.label, isKept: isKept))
+      observer.report(
+        .settled(
+          SettledChange(
+            name: change.name, node: node.target == nil ? nil : node.label, isKept: isKept)))
     }
     return try comparing(settled)
   }

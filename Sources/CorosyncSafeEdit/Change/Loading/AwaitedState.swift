@@ -1,9 +1,9 @@
 import CorosyncConf
 
 /// What the verification of a content is still waiting for.
-package struct AwaitedState: Equatable, Sendable, CustomStringConvertible {
+struct AwaitedState: Equatable, Sendable, CustomStringConvertible {
   /// One clause, such as `waiting for link 1 to connect (UDP 5406)`.
-  package let description: String
+  let description: String
 
   /// Names the first cause among the `failures` that this node sees; nil if none has a name.
   init?(_ failures: [Verification.Failure], of content: Configuration, version: UInt64) {

@@ -26,10 +26,9 @@ struct ReloadWithoutChange: UsesEditContext {
       warnings: warningsOfRecord)
   }
 
-  /// Shows the plan of the `reload` command, which has no question; any other observer may decline.
   private func present(_ edit: PreparedEdit) throws(SafeEditError) {
-    if let plans = observer.ofPlans { return plans.show(edit) }
-    guard options.isDryRun || observer.confirm(edit) else { throw .declined(edit) }
+    if options.isDryRun { return observer.report(.planned(edit.preview)) }
+    guard observer.confirm(edit.preview) else { throw .declined(edit) }
   }
 
   /// Returns the result of ``check()`` with what its plan needs; a review never refuses a reload.

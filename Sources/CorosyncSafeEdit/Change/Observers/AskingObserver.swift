@@ -15,14 +15,7 @@ public struct AskingObserver: EditObserver {
   /// Creates the observer; `agrees` gets the plan, and returns true to carry it out.
   public init(_ agrees: @escaping @Sendable (ChangePreview) -> Bool) { self.agrees = agrees }
 
-  public func confirm(_ edit: PreparedEdit) -> Bool { agrees(edit.preview) }
-  public func confirm(_ migration: PreparedMigration) -> Bool { confirm(migration.edit) }
-  public func confirmJob(_ preview: ChangePreview) -> Bool { agrees(preview) }
-
-  public func confirmRestart(_ restart: PreparedRestart) -> Bool {
-    restart.isDryRun || restart.wasAnnounced || agrees(restart.preview)
-  }
-
+  public func confirm(_ plan: ChangePreview) -> Bool { agrees(plan) }
   public func goOn(with step: SeriesStep) -> Bool { true }
 
   /// Ignores the event.

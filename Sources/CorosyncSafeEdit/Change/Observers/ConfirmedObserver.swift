@@ -16,62 +16,30 @@ package struct ConfirmedObserver: EditObserver {
   var allowsStep: @Sendable (SeriesStep) -> Bool = { _ in true }
 
   package var interruption: String? { isInterruptible ? base.interruption : nil }
+  package var showsWaits: Bool { base.showsWaits }
 
-  package func confirm(_ edit: PreparedEdit) -> Bool {
-    show(edit)
+  package func confirm(_ plan: ChangePreview) -> Bool {
+    if showsPlans, let edit = plan.edit { base.report(.planned(edit.preview)) }
     return true
   }
 
-  package func confirm(_ migration: PreparedMigration) -> Bool { confirm(migration.edit) }
-
-  package func confirmRestart(_ restart: PreparedRestart) -> Bool {
-    if let edit = restart.edit { show(edit) }
-    return true
-  }
-
-  package func confirmJob(_ preview: ChangePreview) -> Bool { true }
   package func goOn(with step: SeriesStep) -> Bool { allowsStep(step) }
-  package func willWrite() { if !hiding.contains(.willWrite) { base.willWrite() } }
   package func report(_ event: EditEvent) { if !hides(event) { base.report(event) } }
 
   private func hides(_ event: EditEvent) -> Bool {
     switch event {
+    case .planned: !showsPlans
+    case .willWrite: hiding.contains(.willWrite)
+    // The caller has waited for its turn, and prints the result of its parts itself.
+    case .waitingForCommand, .willRestart: true
     case .reached: hiding.contains(.reached)
     case .recovering: hiding.contains(.recovering)
     case .startingOver: hiding.contains(.startingOver)
     case .written: hiding.contains(.written)
-    case .step: hiding.contains(.step)
+    case .step, .stepEnded, .stepRolledBack: hiding.contains(.step)
     case .rollingBack: hiding.contains(.rollingBack)
     default: false
     }
-  }
-}
-
-extension ConfirmedObserver: WaitObserver {
-  private var baseOfWaits: (any WaitObserver)? { base as? any WaitObserver }
-
-  package var showsWaits: Bool { baseOfWaits?.showsWaits ?? false }
-  package func isWaiting(for state: AwaitedState) { baseOfWaits?.isWaiting(for: state) }
-
-  package func willAwaitConfirmation(of step: EditOutcome) {
-    baseOfWaits?.willAwaitConfirmation(of: step)
-  }
-
-  package func holdDidChange(to reasons: [String]) { baseOfWaits?.holdDidChange(to: reasons) }
-}
-
-extension ConfirmedObserver: PlanObserver {
-  package func show(_ edit: PreparedEdit) { if showsPlans { base.ofPlans?.show(edit) } }
-  package func show(_ plan: ShownPlan) { if showsPlans { base.ofPlans?.show(plan) } }
-
-  package func didEnd(_ step: SeriesStep, succeeded: Bool) {
-    if !hiding.contains(.step) { base.ofPlans?.didEnd(step, succeeded: succeeded) }
-  }
-
-  package func didSettle(_ change: SettledChange) { base.ofPlans?.didSettle(change) }
-
-  package func didRollBack(_ step: SeriesStep) {
-    if !hiding.contains(.step) { base.ofPlans?.didRollBack(step) }
   }
 }
 

@@ -70,7 +70,7 @@ struct OneFile: FilesToChange, UsesEditContext {
       defer { lock.release() }
       guard try store.openEntries().isEmpty else { return nil }
       try context.copies().keepOwn(telling: observer)
-      observer.willWrite()
+      observer.report(.willWrite)
       let written = try store.write(
         edit.bytes, over: edit.snapshot, as: change, under: lock,
         allowingHardLinks: perChange.forced.contains(.hardLinks), keepingBackup: !replacesBackup)

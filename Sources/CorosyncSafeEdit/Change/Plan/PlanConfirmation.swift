@@ -31,18 +31,10 @@ struct PlanConfirmation {
   }
 
   private func userConfirms(_ plan: ChangePlan) -> Bool {
-    let edit = plan.edit
-    if plan.phases.contains(.stopAll) {
-      let restart = PreparedRestart(
-        edit: edit, plan: edit.restarts.shown ?? ShownPlan(), preview: edit.preview,
-        wasAnnounced: false)
-      return observer.confirmRestart(restart)
-    }
-    if let migration = plan.linkSteps {
-      return observer.confirm(PreparedMigration(edit: edit, migration: migration))
-    }
-    let nodes = edit.checks.nodes
-    return nodes.isEmpty ? observer.confirm(edit) : observer.confirm(edit, on: nodes)
+    let preview = plan.edit.preview
+    guard plan.phases.contains(.stopAll) else { return observer.confirm(preview) }
+    let daemons = plan.edit.restarts.shown?.daemons ?? []
+    return observer.confirm(ChangePreview(preview.plan, of: .restart(daemons), edit: plan.edit))
   }
 }
 

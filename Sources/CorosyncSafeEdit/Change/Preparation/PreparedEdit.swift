@@ -77,16 +77,10 @@ public struct PreparedEdit: Sendable {
   /// Nil if no plan is shown for the change.
   var presentation: Presentation?
 
-  /// The plan of the job that makes this change; nil unless an observer is asked about a job.
-  var planOfJob: ShownPlan?
-
   // MARK: What follows from that
 
   /// True if the ``steps`` are those that ``ChangeMethods/steps`` allows.
   package var takesLinkSteps: Bool { !steps.isEmpty && plan.isImpossibleInOneReload }
-
-  /// The effects of the restart that will follow the change, one clause each; empty if none will.
-  var restartNotes: [String] { restarts.shown?.restartNotes ?? [] }
 
   /// True if the change gives a cluster with several members another encryption.
   var changesEncryptionOfMembers: Bool {
@@ -164,42 +158,4 @@ public struct PreparedEdit: Sendable {
 
   /// True if the file already has this content.
   public var isUnchanged: Bool { bytes == snapshot.bytes }
-}
-
-/// A change in steps that is ready to start.
-public struct PreparedMigration: Sendable {
-  /// The whole change, without the objections that don't apply if it is made in steps.
-  public let edit: PreparedEdit
-
-  /// The steps that lead to the requested file.
-  public let migration: Migration
-}
-
-/// A restart of corosync that has passed its checks.
-public struct PreparedRestart: Sendable {
-  /// The change that is written while all nodes are stopped; nil if the file stays as it is.
-  public let edit: PreparedEdit?
-
-  /// The part of the plan that is about the restart.
-  package let plan: ShownPlan
-
-  /// The plan of the restart, with that of the ``edit``.
-  public let preview: ChangePreview
-
-  /// The effects of the restart, one clause each.
-  public let notes: [String]
-
-  /// True if the user has agreed to a restart along with the change, and need not be asked again.
-  public let wasAnnounced: Bool
-
-  /// True if nothing will be restarted, whatever the answer.
-  var isDryRun = false
-
-  init(edit: PreparedEdit?, plan: ShownPlan, preview: ChangePreview, wasAnnounced: Bool) {
-    self.edit = edit
-    self.plan = plan
-    self.preview = preview
-    self.wasAnnounced = wasAnnounced
-    notes = plan.restartNotes
-  }
 }

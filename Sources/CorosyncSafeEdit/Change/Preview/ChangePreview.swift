@@ -17,24 +17,29 @@ public struct ChangePreview: Sendable, CustomStringConvertible {
     public let text: String
   }
 
-  package let plan: ShownPlan
+  /// What a plan is about, which decides how a command shows it and asks.
+  package enum Subject: Sendable {
+    case change
 
-  /// The change of the file that a job makes, for an observer's question; nil if it writes no file.
-  private(set) var edit: PreparedEdit?
+    /// A restart with these effects; an earlier plan may have announced them.
+    case restart([DaemonEffect])
 
-  package init(_ plan: ShownPlan) { self.plan = plan }
-
-  /// Creates the plan of a job, which is also the ``PreparedEdit/preview`` of its change.
-  init(ofJob plan: ShownPlan, writing edit: PreparedEdit?) {
-    self.plan = plan
-    self.edit = edit
-    self.edit?.planOfJob = plan
+    /// A job, a repair, or work that was left unfinished.
+    case otherWork
   }
 
-  /// The first of the steps that are left.
-  var firstStep: SeriesStep {
-    let titles = plan.steps.list.map(\.title)
-    return SeriesStep(number: 1, of: titles.isEmpty ? ["finish the job"] : titles)
+  package let plan: ShownPlan
+  package let subject: Subject
+
+  /// The change of the file, with both contents; nil unless the plan has a single one.
+  ///
+  /// A repair has none, and neither have some jobs that write the file, such as a key renewal.
+  public let edit: PreparedEdit?
+
+  package init(_ plan: ShownPlan, of subject: Subject = .otherWork, edit: PreparedEdit? = nil) {
+    self.plan = plan
+    self.subject = subject
+    self.edit = edit
   }
 
   /// The risks of the change that don't refuse it, one clause each.

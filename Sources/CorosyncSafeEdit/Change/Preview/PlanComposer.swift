@@ -203,5 +203,7 @@ extension PreparedEdit {
   }
 
   /// The plan of the change; it is complete when an observer is asked, and in an outcome.
-  public var preview: ChangePreview { ChangePreview(planOfJob ?? PlanComposer().plan(of: self)) }
+  public var preview: ChangePreview {
+    ChangePreview(PlanComposer().plan(of: self), of: .change, edit: self)
+  }
 }

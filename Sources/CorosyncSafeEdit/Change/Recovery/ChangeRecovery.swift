@@ -45,8 +45,9 @@ struct ChangeRecovery: UsesEditContext {
       guard recovery.result.isFinal else { throw .unfinished(entry, recovery) }
       let isKept = recovery.result == .verified || recovery.result == .completed
       if entry.change.undoes == nil {
-        observer.ofPlans?.didSettle(
-          SettledChange(name: store.name(ofChange: entry.id), node: nil, isKept: isKept))
+        observer.report(
+          .settled(
+            SettledChange(name: store.name(ofChange: entry.id), node: nil, isKept: isKept)))
       }
     }
   }

@@ -1,7 +1,7 @@
 import CorosyncConf
 
 /// A change that a dead program had left, and that a command has ended before its own work.
-package struct SettledChange: Sendable, Equatable {
+public struct SettledChange: Sendable, Equatable, CustomStringConvertible {
   package let name: String
 
   /// The label of the other node that had the change; nil if this node had it.
@@ -11,7 +11,7 @@ package struct SettledChange: Sendable, Equatable {
   package let isKept: Bool
 
   /// What has happened, as one clause.
-  package var description: String {
+  public var description: String {
     let place = node.map { " on \(escaped($0))" } ?? ""
     return "change \(escaped(name)), which had been left unfinished\(place), was "
       + (isKept ? "completed" : "rolled back")

@@ -31,7 +31,7 @@ struct ChangeInSteps: UsesEditContext {
   func resumeOrPreview(_ series: ChangeSeries) throws(SafeEditError) -> SeriesOutcome {
     guard options.isDryRun else { return try resume(series, .onward) }
     let position = try records.position(in: series)
-    observer.ofPlans?.show(planToResume(series, at: position, going: .onward))
+    observer.report(.planned(ChangePreview(planToResume(series, at: position, going: .onward))))
     return SeriesOutcome(series.plan, at: position ?? 0, .dryRun, of: localNode)
   }
 
@@ -47,7 +47,7 @@ struct ChangeInSteps: UsesEditContext {
     // The position is nil if someone else has changed the file, and `stay` only closes the record.
     let makesSteps = position != nil && direction != .stay
     if makesSteps, cluster == nil { throw .seriesNeedsCluster(series) }
-    observer.ofPlans?.show(planToResume(series, at: position, going: direction))
+    observer.report(.planned(ChangePreview(planToResume(series, at: position, going: direction))))
     guard let position else { return try records.end(held, at: 0, .overtaken) }
     if direction == .stay { return try records.end(held, at: position, .dropped) }
     // If the user was promised an automatic rollback, every remaining step must have one.

@@ -29,6 +29,9 @@ public struct SeriesStep: Sendable, Hashable {
   /// True if the series is itself a step of a job.
   package internal(set) var isPartOfJob = false
 
+  /// True if the step stands for the decision about an open change, and belongs to no series.
+  package internal(set) var endsOpenChange = false
+
   /// The names of the machines on which the step is not undone, because the user has left them out.
   package internal(set) var machinesLeftOut: [String] = []
 

@@ -57,8 +57,7 @@ struct SeriesStepLoop: UsesEditContext {
           position = next
           return outcome(.completed)
         case .unconfirmed(let seconds):
-          (observer as? any WaitObserver)?.willAwaitConfirmation(of: made)
-          observer.report(.waitingForWord(seconds: seconds))
+          observer.report(.waitingForConfirmation(of: made, seconds: seconds))
           switch decision(about: made.entry) {
           case .confirmed: outcomes.append(made)
           case .rolledBack: return undoUnconfirmed(made, from: position)
@@ -105,9 +104,9 @@ struct SeriesStepLoop: UsesEditContext {
   /// Reports if a step has succeeded, unless the user has interrupted it.
   private func reportEnd(of step: SeriesStep, _ outcome: EditOutcome) {
     if case .rolledBack(let reasons) = outcome.result {
-      if !observer.isInterruption(reasons) { observer.ofPlans?.didRollBack(step) }
+      if !observer.isInterruption(reasons) { observer.report(.stepRolledBack(step)) }
     } else {
-      observer.ofPlans?.didEnd(step, succeeded: FileOutcome.single(outcome).isSuccess)
+      observer.report(.stepEnded(step, succeeded: FileOutcome.single(outcome).isSuccess))
     }
   }
 
@@ -148,7 +147,7 @@ struct SeriesStepLoop: UsesEditContext {
       let isDecided = [.prepared, .confirmed, .stands].contains(entry.stage)
       if entry.holdReasons != announcedHold, !isDecided {
         announcedHold = entry.holdReasons
-        (observer as? any WaitObserver)?.holdDidChange(to: entry.holdReasons ?? [])
+        observer.report(.holdChanged(entry.holdReasons ?? []))
       }
       // The guards undo a change within seconds, but take over 90 to close one that they keep.
       // So the wait ends 150 seconds after the deadline, and at once if the entry has none.

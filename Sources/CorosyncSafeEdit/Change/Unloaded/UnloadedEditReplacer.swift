@@ -53,7 +53,7 @@ struct UnloadedEditReplacer: UsesEditContext {
       let path = store.pathOfSavedEdit(edit.bytes).string
       observer.report(.nodeCopyKept(version: edit.version, as: path))
     }
-    observer.willWrite()
+    observer.report(.willWrite)
     let failures = try replaceFiles(with: file, shared, in: state)
     guard failures.isEmpty else { return .failed(failures) }
     // The files are written, so the lock is released before the reload; the `defer` is for

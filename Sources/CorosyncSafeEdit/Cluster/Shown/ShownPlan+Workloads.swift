@@ -1,6 +1,10 @@
 import CorosyncConf
 
 extension ShownPlan {
+  /// The effect of a restart during which Pacemaker is in maintenance mode.
+  static let heldResources = Effect(
+    "resources", "keep running; Pacemaker is in maintenance mode meanwhile")
+
   /// Returns this plan with a note on the programs that run on top of corosync, if there are any.
   func noting(_ workloads: Workloads?) -> ShownPlan {
     var plan = self

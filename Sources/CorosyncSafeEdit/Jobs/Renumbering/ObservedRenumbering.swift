@@ -139,14 +139,14 @@ struct ObservedRenumbering: UsesEditContext {
     let stop = steps.removeFirst()
     observer.report(.step(stop))
     let failures = try repair.stopDaemons()
-    observer.ofPlans?.didEnd(stop, succeeded: failures.isEmpty)
+    observer.report(.stepEnded(stop, succeeded: failures.isEmpty))
     do throws(SafeEditError) {
       guard failures.isEmpty else { throw .objected(failures) }
       let start = steps.removeLast()
       let fileOfMembers = try makeStepsOfMembers(steps)
       try begin(start)
       let outcome = outcome(of: plan, after: try rejoinOutsiders(with: fileOfMembers))
-      observer.ofPlans?.didEnd(start, succeeded: outcome.isSuccess)
+      observer.report(.stepEnded(start, succeeded: outcome.isSuccess))
       return outcome
     } catch {
       let version = (try? liveConfiguration())?.configVersion
@@ -161,7 +161,7 @@ struct ObservedRenumbering: UsesEditContext {
       guard current.position < current.titles.count else { break }
       try begin(step)
       current = try makeStep(current.position + 1)
-      observer.ofPlans?.didEnd(step, succeeded: true)
+      observer.report(.stepEnded(step, succeeded: true))
     }
     return current.file
   }

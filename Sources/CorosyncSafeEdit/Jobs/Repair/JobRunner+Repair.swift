@@ -11,9 +11,7 @@ extension JobRunner {
   /// - Throws: ``SafeEditError`` if the repair is refused, and nothing was changed.
   public func repair(from node: String? = nil) throws(SafeEditError) -> RepairOutcome {
     let repair = try prepareRepair(from: node)
-    if repair.plan.hasWork {
-      try requireConfirmation(of: ChangePreview(ofJob: repair.shown, writing: repair.editToConfirm))
-    }
+    if repair.plan.hasWork { try requireConfirmation(of: ChangePreview(repair.shown)) }
     return try repair.run()
   }
 

@@ -35,14 +35,6 @@ package struct PreparedRepair {
     return shown
   }
 
-  /// The change of the first file that the repair replaces; nil if it replaces none.
-  var editToConfirm: PreparedEdit? {
-    let replaced = plan.machines.compactMap(\.replacedFile).first ?? plan.sharedFile?.bytes
-    guard let replaced, let target = plan.target else { return nil }
-    return PreparedEdit(
-      describing: target.file.document.bytes, over: runner.fileToDescribe().with(bytes: replaced))
-  }
-
   var objectionToUndoingEdit: Objection? {
     diagnosis.objectionToUndoingEdit(at: surveyor.here)
   }

@@ -76,7 +76,7 @@ final class RepairExecution {
 
   /// Makes all steps that are possible, and closes the record.
   func run() {
-    runner.observer.willWrite()
+    runner.observer.report(.willWrite)
     writeRecords()
     let titles = plan.phases.map(plan.title)
     for (index, phase) in plan.phases.enumerated() {
@@ -86,7 +86,7 @@ final class RepairExecution {
       runner.observer.report(.step(step))
       defer {
         let succeeded = !skipsFailedMachine && failures.count == earlierFailures
-        runner.observer.ofPlans?.didEnd(step, succeeded: succeeded)
+        runner.observer.report(.stepEnded(step, succeeded: succeeded))
       }
       do {
         try run(phase)
@@ -105,7 +105,7 @@ final class RepairExecution {
 
   /// Writes the record and stops the daemons that have to restart; a later repair starts them.
   func stopOnly() {
-    runner.observer.willWrite()
+    runner.observer.report(.willWrite)
     writeRecords()
     do {
       try stop()

@@ -10,7 +10,6 @@ struct RestartOfSplitCluster: PreparedWork {
 
   var shownPlan: ShownPlan { repair.plan.shown }
   var edit: PreparedEdit? { nil }
-  var editToConfirm: PreparedEdit? { repair.editToConfirm }
   var hasWork: Bool { true }
 
   func run() throws(SafeEditError) -> JobOutcome { JobOutcome(try repair.run()) }

@@ -36,7 +36,6 @@ struct RestartClusterJob: Job {
   let leftOut: [String]?
 
   var stopsMembers: Bool { true }
-  var writtenContents: [Data] { replacesFile ? [file] : [] }
 
   var steps: [any JobStep] {
     guard holdsResources else { return lastingSteps }

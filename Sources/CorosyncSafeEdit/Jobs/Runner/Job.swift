@@ -20,9 +20,6 @@ protocol Job: Codable, Sendable {
   /// True if the job stops corosync on members, so that it must go on without one; by default false.
   var stopsMembers: Bool { get }
 
-  /// The contents that the job writes to corosync.conf; by default those that its steps reload.
-  var writtenContents: [Data] { get }
-
   /// Repeats the checks of the plan that still apply, before an interrupted job goes on.
   ///
   /// A failure rolls the job back. Checks that the steps make anyway need not be repeated here.
@@ -51,7 +48,6 @@ extension Job {
   var finalSteps: [any JobStep] { [] }
   var lastingSteps: [any JobStep] { steps }
   var stopsMembers: Bool { false }
-  var writtenContents: [Data] { (steps + finalSteps).flatMap(\.reloadedContents) }
   func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {}
   func warningsWithFewerMachines(_ context: JobContext) -> [String] { [] }
   func leftovers(_ context: JobContext) -> [Objection] { [] }

@@ -31,7 +31,7 @@ public struct JobRunner: Sendable {
   ///   - options: The options of all jobs. Other machines are reached with ssh, as
   ///     ``EditOptions/reach`` says if you set it.
   ///   - observer: The receiver of events; it can interrupt a job. It is asked once before each
-  ///     job: see ``EditObserver/confirmJob(_:)``.
+  ///     job: see ``EditObserver/confirm(_:)``.
   /// - Throws: `StoreError` if this user has no state directory.
   public init(
     command: String, options: EditOptions = EditOptions(),
@@ -82,7 +82,7 @@ public struct JobRunner: Sendable {
   public func run(_ job: ClusterJob) throws(SafeEditError) -> JobOutcome {
     let work = try prepareWork(for: job)
     guard work.hasWork else { return try work.run() }
-    let preview = preview(of: work)
+    let preview = ChangePreview(plan(of: work), edit: work.edit)
     try requireConfirmation(of: preview)
     var outcome = try work.run()
     outcome.preview = preview

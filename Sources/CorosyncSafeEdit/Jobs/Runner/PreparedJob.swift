@@ -157,7 +157,7 @@ package struct PreparedJob: PreparedWork {
       job: record.id, number: (copies.map(\.run.number).max() ?? 0) + 1,
       node: context.here?.name ?? host, process: process)
     record.logins = context.runner.reach.loginsToRecord
-    context.runner.observer.willWrite()
+    context.runner.observer.report(.willWrite)
     try writeRecord(on: survey)
     context.run = record.run
   }
@@ -357,10 +357,10 @@ package struct PreparedJob: PreparedWork {
     do {
       try work(context)
     } catch {
-      if context.interruption == nil { observer.ofPlans?.didEnd(step, succeeded: false) }
+      if context.interruption == nil { observer.report(.stepEnded(step, succeeded: false)) }
       throw error
     }
-    observer.ofPlans?.didEnd(step, succeeded: true)
+    observer.report(.stepEnded(step, succeeded: true))
   }
 
   // MARK: The end

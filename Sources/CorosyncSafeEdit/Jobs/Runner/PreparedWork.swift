@@ -6,9 +6,6 @@ package protocol PreparedWork {
   /// The change of the file; nil if there is no single one.
   var edit: PreparedEdit? { get }
 
-  /// The ``edit``, or else a description of what the work writes; nil if it writes no corosync.conf.
-  var editToConfirm: PreparedEdit? { get }
-
   /// False if there is nothing to do.
   var hasWork: Bool { get }
 

@@ -52,9 +52,6 @@ struct SeparateNodeJob: Job {
   /// The final steps start services again, and stop by themselves what a reboot has started.
   var lastingSteps: [any JobStep] { [] }
 
-  /// On the node itself, the job only takes the file away.
-  var writtenContents: [Data] { [contents.last ?? Data()] }
-
   func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {
     try SeparationPreflight(context).checkNode(leaving: others)
     if contents.isEmpty { try SeparationPreflight(context).checkFormerPeers() }
