@@ -29,8 +29,14 @@ package struct RunningProof: Sendable {
 
   /// The differences between the cluster and the file, one clause each.
   var differences: [String] {
-    away.map { notMembers([configuration.label(of: $0)]) }
-      + failures.map { $0.message(in: configuration, version: verification.version) }
+    away.map { notMembers([configuration.label(of: $0)]) } + differencesOfMembers
+  }
+
+  /// The ``messages`` that are not about the nodes which are ``away``.
+  var messagesAboutMembers: [String] { differencesOfMembers + unreadableLines }
+
+  private var differencesOfMembers: [String] {
+    failures.map { $0.message(in: configuration, version: verification.version) }
       + [copyFault].compactMap(\.self)
   }
 

@@ -42,7 +42,7 @@ extension NextStepChooser {
     if isUsualWayOpen { return usual }
 
     // The listed faults say more about an outage than the refusal does.
-    let obstacles = hasOutage ? [] : forecast.onward.obstacles.map(withoutHintToDoctor)
+    let obstacles = hasOutage ? [] : forecast.onward.obstacles.withoutAdvice(toRun: Self.doctor)
     let steps = alternatives(among: ways, forecast)
     return steps.isEmpty
       ? .heldBack(obstacles) : .replaceable(obstacles, by: steps, solving: unfinished)
@@ -72,7 +72,7 @@ extension NextStepChooser {
     guard hasSteps else { return [] }
     let steps = ways.map { way in
       var way = way
-      way.overrides = way.overrides.map(withoutHintToDoctor)
+      way.overrides = way.overrides.withoutAdvice(toRun: Self.doctor)
       let step = AdvisedStep(way, suffix: way.action == .undoSteps ? " instead" : " anyway")
       return way.overrides.isEmpty ? step : step.leavingBehind(deadNodes)
     }
@@ -82,10 +82,7 @@ extension NextStepChooser {
   }
 
   /// A refused `recover` points to `doctor`, which must not point to itself.
-  private func withoutHintToDoctor(_ objection: Objection) -> Objection {
-    guard objection.advice.contains("corosync-edit doctor") else { return objection }
-    return Objection(node: objection.node, id: objection.id, message: objection.message)
-  }
+  private static let doctor: ShellCommand = "corosync-edit doctor"
 }
 
 extension Diagnosis {

@@ -55,15 +55,10 @@ struct NextStepChooser {
         return solved.contains(where: \.isOfDeadDevice) ? addingStepsForLoss(to: next) : next
       }
     }
-    let action = NextStep.Action.byHand(obstacles: obstacles.map(withoutHintToRepair))
+    // A refused move may point to a repair, which is not advised unless it is the next step.
+    let action = NextStep.Action.byHand(obstacles: obstacles.withoutAdvice(toRun: Cause.repair))
     let needsOnlyTime = faults.allSatisfy { $0.cause.cure == .wait }
     return addingStepsForLoss(to: NextStep(action: action, needsOnlyTime: needsOnlyTime))
-  }
-
-  /// A refused move may point to a repair, which is not advised unless it is the next step.
-  private func withoutHintToRepair(_ obstacle: Objection) -> Objection {
-    guard obstacle.advice.contains(Cause.repair.description) else { return obstacle }
-    return Objection(node: obstacle.node, id: obstacle.id, message: obstacle.message)
   }
 
   /// True if ``CureOrder`` holds back any step; offering only the others would choose for the user.

@@ -68,9 +68,7 @@ extension SafeEditor {
       problems.append(Problem(kind: .unfinishedJob, description: job.description))
     }
     problems += absences(in: running, askingMachines: explainsAbsences)
-    // The messages begin with one for each offline node, which the absences replace.
-    let ofRunningState = ownMessages.dropFirst(running.away.count)
-    problems += ofRunningState.map { Problem(kind: .runningState, description: $0) }
+    problems += running.messagesAboutMembers.map { Problem(kind: .runningState, description: $0) }
     problems += copies.messages.map { Problem(kind: .otherFile, description: $0) }
     for other in others {
       problems += problemsOfOtherNode(other, comparedTo: file, besides: ownMessages)

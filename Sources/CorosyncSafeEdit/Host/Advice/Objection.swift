@@ -108,6 +108,16 @@ extension Objection {
   }
 }
 
+extension [Objection] {
+  /// Returns the objections without any advice that names a command, with or without options.
+  func withoutAdvice(toRun command: ShellCommand) -> [Objection] {
+    map { objection in
+      guard objection.advice.contains(command.description) else { return objection }
+      return Objection(node: objection.node, id: objection.id, message: objection.message)
+    }
+  }
+}
+
 // Nodes send their objections without their own name.
 extension Objection: Codable {
   private enum CodingKeys: CodingKey { case node, id, message, advice, isForcible, key }
