@@ -60,41 +60,18 @@ extension IPAddress: CustomStringConvertible {
   /// The address as inet_ntop(3) writes it: RFC 5952 for IPv6.
   public var description: String {
     switch self {
-    case .v4(let number): Self.dotted(number)
-    case .v6(let number): Self.colons(number)
+    case .v4(let number): Self.text(of: number.bigEndian, in: AF_INET)
+    case .v6(let number): Self.text(of: number.bigEndian, in: AF_INET6)
     }
   }
 
-  private static func dotted(_ number: UInt32) -> String {
-    [24, 16, 8, 0].map { String(number >> $0 & 0xFF) }.joined(separator: ".")
-  }
-
-  /// True for an IPv6 address in `::ffff:0:0/96`, whose last 32 bits are an IPv4 address.
-  private static func isMappedIPv4(_ number: UInt128) -> Bool { number >> 32 == 0xFFFF }
-
-  private static func colons(_ number: UInt128) -> String {
-    if isMappedIPv4(number) { return "::ffff:\(dotted(UInt32(truncatingIfNeeded: number)))" }
-    // Eight groups of 16 bits, the highest first.
-    let groups = (0..<8).map { UInt16(truncatingIfNeeded: number >> (16 * (7 - $0))) }
-    let texts = groups.map { String($0, radix: 16) }
-    guard let gap = longestZeros(in: groups) else { return texts.joined(separator: ":") }
-    return texts[..<gap.lowerBound].joined(separator: ":") + "::"
-      + texts[gap.upperBound...].joined(separator: ":")
-  }
-
-  /// The first of the longest runs of two or more groups that are 0.
-  private static func longestZeros(in groups: [UInt16]) -> Range<Int>? {
-    var longest: Range<Int>?
-    var runStart = 0
-    for (index, group) in groups.enumerated() {
-      guard group == 0 else {
-        runStart = index + 1
-        continue
+  private static func text(of address: some BitwiseCopyable, in family: Int32) -> String {
+    withUnsafeTemporaryAllocation(of: CChar.self, capacity: Int(INET6_ADDRSTRLEN)) { buffer in
+      let text = withUnsafeBytes(of: address) { bytes in
+        inet_ntop(family, bytes.baseAddress, buffer.baseAddress, socklen_t(buffer.count))
       }
-      let run = runStart..<index + 1
-      if run.count >= 2, run.count > (longest?.count ?? 0) { longest = run }
+      return text.map { String(cString: $0) } ?? ""
     }
-    return longest
   }
 }
 
@@ -118,7 +95,7 @@ extension IPAddress {
 
   /// The IPv4 address in an IPv6 one such as `::ffff:10.0.0.1`; otherwise the address itself.
   package var unmapped: IPAddress {
-    guard case .v6(let number) = self, Self.isMappedIPv4(number) else { return self }
+    guard case .v6(let number) = self, number >> 32 == 0xFFFF else { return self }
     return .v4(UInt32(truncatingIfNeeded: number))
   }
 

@@ -1,3 +1,5 @@
+import Glibc
+
 /// A time to the second in UTC, from 1970 to the end of the year 9999.
 public struct UTCTime: Hashable, Sendable, Comparable, CustomStringConvertible {
   /// The seconds since 1970, without leap seconds: 0 to 253402300799.
@@ -32,10 +34,11 @@ public struct UTCTime: Hashable, Sendable, Comparable, CustomStringConvertible {
 
   /// Returns a pattern with the 14 digits of the time in place of its zeros.
   private func text(in pattern: String) -> String {
-    let (year, month, day) = civilDate
-    let second = Int(secondsSince1970 % 86400)
-    let clock = second / 3600 * 10000 + second / 60 % 60 * 100 + second % 60
-    var digits = (year * 10000 + month * 100 + day) * 1_000_000 + clock
+    var seconds = time_t(secondsSince1970)
+    var parts = tm()
+    gmtime_r(&seconds, &parts)
+    let fields = [parts.tm_mon + 1, parts.tm_mday, parts.tm_hour, parts.tm_min, parts.tm_sec]
+    var digits = fields.reduce(Int(parts.tm_year) + 1900) { $0 * 100 + Int($1) }
     var bytes = Array(pattern.utf8)
     for place in bytes.indices.reversed() where bytes[place] == UInt8(ascii: "0") {
       bytes[place] += UInt8(digits % 10)
@@ -48,34 +51,17 @@ public struct UTCTime: Hashable, Sendable, Comparable, CustomStringConvertible {
   public init?(_ text: some StringProtocol) {
     let digits = text.utf8.filter { (0x30...0x39).contains($0) }.map { Int($0) - 0x30 }
     guard digits.count == 14 else { return nil }
-    let number = digits.reduce(0) { $0 * 10 + $1 }
-    let date = number / 1_000_000
-    let clock = number % 1_000_000
-    let days = Self.days(year: date / 10000, month: date / 100 % 100, day: date % 100)
-    let seconds = clock / 10000 * 3600 + clock / 100 % 100 * 60 + clock % 100
-    self.init(secondsSince1970: Int64(days * 86400 + seconds))
+    func number(_ places: Range<Int>) -> Int32 { Int32(digits[places].reduce(0) { $0 * 10 + $1 }) }
+    var parts = tm()
+    parts.tm_year = number(0..<4) - 1900
+    parts.tm_mon = number(4..<6) - 1
+    parts.tm_mday = number(6..<8)
+    parts.tm_hour = number(8..<10)
+    parts.tm_min = number(10..<12)
+    parts.tm_sec = number(12..<14)
+    self.init(secondsSince1970: Int64(timegm(&parts)))
     // This refuses a date or time that does not exist, because it prints as a different text.
     guard compact.utf8.elementsEqual(text.utf8) || description == text else { return nil }
-  }
-
-  /// The Gregorian date; years are counted from March, so that a leap day comes last.
-  private var civilDate: (year: Int, month: Int, day: Int) {
-    let days = Int(secondsSince1970 / 86400) + 719_468
-    let era = days / 146_097
-    let dayOfEra = days % 146_097
-    let yearOfEra = (dayOfEra - dayOfEra / 1460 + dayOfEra / 36524 - dayOfEra / 146_096) / 365
-    let dayOfYear = dayOfEra - (365 * yearOfEra + yearOfEra / 4 - yearOfEra / 100)
-    let shifted = (5 * dayOfYear + 2) / 153
-    let month = shifted < 10 ? shifted + 3 : shifted - 9
-    let year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0)
-    return (year, month, dayOfYear - (153 * shifted + 2) / 5 + 1)
-  }
-
-  private static func days(year: Int, month: Int, day: Int) -> Int {
-    let shiftedYear = month <= 2 ? year - 1 : year
-    let shiftedMonth = month > 2 ? month - 3 : month + 9
-    let leapDays = shiftedYear / 4 - shiftedYear / 100 + shiftedYear / 400
-    return shiftedYear * 365 + leapDays + (153 * shiftedMonth + 2) / 5 + day - 1 - 719_468
   }
 }
 
