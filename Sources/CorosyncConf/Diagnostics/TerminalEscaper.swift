@@ -105,9 +105,20 @@ package enum TerminalEscaper {
   }
 }
 
-/// Returns the number of columns that a text takes in a terminal.
+/// Returns the number of columns that a text takes in a terminal, where color codes take none.
 package func displayWidth(_ text: String) -> Int {
-  text.unicodeScalars.reduce(0) { $0 + width($1) }
+  var columns = 0
+  var isInColorCode = false
+  for scalar in text.unicodeScalars {
+    if isInColorCode {
+      isInColorCode = scalar != "m"
+    } else if scalar == "\u{1B}" {
+      isInColorCode = true
+    } else {
+      columns += scalar.isASCII ? 1 : width(scalar)
+    }
+  }
+  return columns
 }
 
 extension UInt8 {

@@ -3,18 +3,16 @@
 /// A word is never split: one that is too wide gets a line of its own.
 package struct WrappedLinesBuilder {
   private let width: Int
-  private let measure: (String) -> Int
   private var finished: [String] = []
   private var line: String
   private var columns: Int
   private var hasWords = false
 
-  /// Begins the first line with `start`; `measure` returns the width of a text.
-  package init(width: Int, start: String = "", measure: @escaping (String) -> Int) {
+  /// Begins the first line with `start`; `width` is in columns, as ``displayWidth(_:)`` counts them.
+  package init(width: Int, start: String = "") {
     self.width = width
-    self.measure = measure
     line = start
-    columns = measure(start)
+    columns = displayWidth(start)
   }
 
   /// The lines so far; there is at least one.
@@ -22,7 +20,7 @@ package struct WrappedLinesBuilder {
 
   /// Adds a word; if it does not fit, it goes on a new line that begins with `indentation`.
   package mutating func add(_ word: String, indentation: String) {
-    let length = measure(word)
+    let length = displayWidth(word)
     if hasWords, columns + 1 + length > width { beginLine(indentation: indentation) }
     line += hasWords ? " \(word)" : word
     columns += length + (hasWords ? 1 : 0)
@@ -33,17 +31,17 @@ package struct WrappedLinesBuilder {
   package mutating func beginLine(indentation: String) {
     finished.append(line)
     line = indentation
-    columns = measure(indentation)
+    columns = displayWidth(indentation)
     hasWords = false
   }
 }
 
 extension String {
-  /// Returns the text in lines of at most `width` characters; all lines but the first are indented
+  /// Returns the text in lines of at most `width` columns; all lines but the first are indented
   /// by two more blanks.
   package func wrapped(_ width: Int = 78, indent: Int = 0) -> [String] {
     let start = String(repeating: " ", count: indent)
-    var wrap = WrappedLinesBuilder(width: width, start: start) { $0.unicodeScalars.count }
+    var wrap = WrappedLinesBuilder(width: width, start: start)
     for part in UnbreakableParts(self[...]).fitting(width - indent - 2) {
       wrap.add(part, indentation: "\(start)  ")
     }

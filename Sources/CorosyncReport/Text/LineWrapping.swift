@@ -5,7 +5,7 @@ package enum LineWrapping {
   /// Returns lines of whole words; only a word that is longer than a line is split.
   static func words(_ text: String, width: Int, indentation: String = "") -> [String] {
     let words = text.split(separator: " ")
-    var wrap = WrappedLinesBuilder(width: width, measure: displayWidth)
+    var wrap = WrappedLinesBuilder(width: width)
     for word in words {
       for (number, piece) in pieces(String(word), width: width - indentation.count).enumerated() {
         if number > 0 { wrap.beginLine(indentation: indentation) }

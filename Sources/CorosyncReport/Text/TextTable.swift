@@ -34,7 +34,7 @@ package struct TextTable {
     let count = rows.map(\.count).max() ?? 0
     return (0..<max(0, count - 1)).map { column in
       let cells = rows.compactMap { row in row.dropFirst(column).first }
-      return cells.map(\.count).max() ?? 0
+      return cells.map(displayWidth).max() ?? 0
     }
   }
 
@@ -42,7 +42,7 @@ package struct TextTable {
   private func head(of row: [String], _ widths: [Int]) -> String {
     var head = ""
     for (column, text) in row.dropLast().enumerated() {
-      let blanks = String(repeating: " ", count: widths[column] - text.count)
+      let blanks = String(repeating: " ", count: widths[column] - displayWidth(text))
       head += (rightAligned.contains(column) ? blanks + text : text + blanks) + "  "
     }
     return head
@@ -50,8 +50,8 @@ package struct TextTable {
 
   private func lines(of row: [String], _ widths: [Int]) -> [String] {
     let head = head(of: row, widths)
-    let indentation = String(repeating: " ", count: head.count)
-    var wrap = WrappedLinesBuilder(width: Self.width, start: head) { $0.count }
+    let indentation = String(repeating: " ", count: displayWidth(head))
+    var wrap = WrappedLinesBuilder(width: Self.width, start: head)
     for word in (row.last ?? "").split(separator: " ") {
       wrap.add(String(word), indentation: indentation)
     }

@@ -10,7 +10,7 @@ struct WrappedLine {
 
   init(_ line: String, width: Int) {
     let isOfFile = line.hasPrefix("- ") || line.hasPrefix("+ ") || line.contains("\n")
-    guard Self.width(of: line) > width, !isOfFile else {
+    guard displayWidth(line) > width, !isOfFile else {
       lines = [line]
       return
     }
@@ -20,19 +20,13 @@ struct WrappedLine {
     let column = line.prefix(width / 2).matches(of: /[^ ] {2,}(?=[^ ])/).last
     let indentation = String(
       repeating: " ",
-      count: column.map { Self.width(of: String(line[..<$0.range.upperBound])) } ?? start.count + 2)
-    var wrap = WrappedLinesBuilder(width: width, start: String(start), measure: Self.width(of:))
+      count: column.map { displayWidth(String(line[..<$0.range.upperBound])) } ?? start.count + 2)
+    var wrap = WrappedLinesBuilder(width: width, start: String(start))
     for part in UnbreakableParts(line.dropFirst(start.count)).all {
       // A command that does not fit below the text gets the whole width of the terminal.
-      let hasRoom = indentation.count + Self.width(of: part) <= width
+      let hasRoom = indentation.count + displayWidth(part) <= width
       wrap.add(part, indentation: hasRoom ? indentation : "\(start)  ")
     }
     lines = wrap.lines
-  }
-
-  /// The width of a text in columns, without the codes of its colors.
-  private static func width(of text: String) -> Int {
-    guard text.contains("\u{1B}") else { return displayWidth(text) }
-    return displayWidth(text.replacing(/\u{1B}\[[0-9;]*m/, with: ""))
   }
 }

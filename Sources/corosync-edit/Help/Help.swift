@@ -103,7 +103,7 @@ enum Help {
     var usual = ""
     var rare = ""
     var isRare = false
-    var names = WrappedLinesBuilder(width: 79, start: "  ") { $0.count }
+    var names = WrappedLinesBuilder(width: 79, start: "  ")
     for line in text[start.upperBound...].split(separator: "\n") {
       if line.hasPrefix("  -"), let name = line.firstMatch(of: /--[a-z-]+/)?.output {
         isRare = rareOptions.contains(name)

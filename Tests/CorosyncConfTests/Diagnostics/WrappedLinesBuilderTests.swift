@@ -11,7 +11,7 @@ struct WrappedLinesBuilderTests {
   }
 
   @Test func `a line can end early`() {
-    var wrap = WrappedLinesBuilder(width: 80, start: "> ") { $0.count }
+    var wrap = WrappedLinesBuilder(width: 80, start: "> ")
     wrap.add("one", indentation: "")
     wrap.beginLine(indentation: " ")
     wrap.add("two", indentation: "")

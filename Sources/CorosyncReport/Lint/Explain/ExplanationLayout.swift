@@ -17,7 +17,7 @@ package enum ExplanationLayout {
     // Paragraphs go on at the margin, and headings are indented.
     let indentation = String(
       repeating: " ", count: start.isEmpty && !line.hasSuffix(".") ? 2 : start.count)
-    var wrap = WrappedLinesBuilder(width: width, start: start, measure: displayWidth)
+    var wrap = WrappedLinesBuilder(width: width, start: start)
     let room = width - indentation.count
     for part in UnbreakableParts(line.dropFirst(start.count)).fitting(room) where !part.isEmpty {
       for piece in LineWrapping.pieces(part, width: room) {
