@@ -23,7 +23,10 @@ enum UnreadableTextRule: Rule {
       "A file that is not plain text, such as a Word document, an archive, the source of a mail or "
         + "a patch.",
       fix: "Save its content as plain text.",
-      example: ExampleBuilder().text.replacing("\n", with: "=20\n")),
+      example: ExampleBuilder().text.split(separator: "\n").map { line in
+        let statement = line.drop(while: \.isWhitespace)
+        return statement.prefix(1).uppercased() + statement.dropFirst() + "\n"
+      }.joined()),
     "text-encoding": explanation.about(
       "A file in UTF-16 or UTF-32, as Notepad and PowerShell save it.",
       fix: "Save the file as UTF-8.",

@@ -53,8 +53,6 @@ struct TextFormatFaultFinderTests {
     Variant("two marks", "byte-order-mark", text: "\u{FEFF}\u{FEFF}" + goodFile),
     Variant("a mark read as Latin-1", "character-look-alike", text: "ï»¿" + goodFile),
     Variant("UTF-8 with a mark", "byte-order-mark", text: "\u{FEFF}" + goodFile),
-    Variant("source of a mail", "file-format", text: quotedPrintable),
-    Variant("a mail with short lines", "file-format", line: { "\($1)=20" }),
   ]
 
   /// The good file as the source of a mail has it, with lines of 24 characters.
@@ -104,6 +102,8 @@ struct TextFormatFaultFinderTests {
     Variant("vi", "text-around-file", text: goodFile + "~\n~\n\"corosync.conf\" 30L, 400B\n"),
     Variant("nano", "text-around-file", text: "  GNU nano 7.2   corosync.conf\n" + goodFile),
     Variant("headers", "text-around-file", text: "From: a\nTo: b\nSubject: c\n\n" + goodFile),
+    Variant("source of a mail", "file-format", text: quotedPrintable),
+    Variant("a mail with short lines", "file-format", line: { "\($1)=20" }),
     Variant("Markdown", "text-around-file", text: "```conf\n" + goodFile + "```\n"),
     Variant(
       "terminal", "text-around-file",
@@ -249,7 +249,7 @@ struct TextFormatFaultFinderTests {
     String(repeating: "dG90ZW0gewogIHZlcnNpb246", count: 3), "<!DOCTYPE html>\n<pre>totem {",
     "%PDF-1.4", "<!doctype html>\n<pre>totem {",
     "@@ -2,3 +2,3 @@ totem {\n   version: 2\n-  token: 1000\n+  token: 5000\n",
-  ]) func whatIsNoTextIsNamed(_ text: String) {
+  ]) func whatIsNoTextIsOneFinding(_ text: String) {
     let found = RuleSet.standard.check(configuration(text))
     #expect(found.map(\.rule) == ["file-format"] && found.flatMap(\.fixIts).isEmpty)
   }

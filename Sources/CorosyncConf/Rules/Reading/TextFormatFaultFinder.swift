@@ -28,7 +28,7 @@ enum TextFormatFaultFinder {
       return fault
     }
     if document.isWellFormed { return capitals(document) }
-    return mailCoding(document) ?? patch(document) ?? prefix(document) ?? lineNumbers(document)
+    return mailSource(document) ?? patch(document) ?? prefix(document) ?? lineNumbers(document)
   }
 
   /// Repairs the form of a text.
@@ -63,29 +63,34 @@ enum TextFormatFaultFinder {
 // MARK: Formats and encodings
 
 extension TextFormatFaultFinder {
-  private static let asText = "save its content as plain text"
+  private static let notPlainText = "the file is not plain text; save its content as plain text"
 
-  /// The first bytes of other programs' files.
-  private static let formats: [(start: [UInt8], name: String, advice: String)] = [
-    ([0x50, 0x4B, 3, 4], "a Word document or another ZIP archive", asText),
-    ([0xD0, 0xCF, 0x11, 0xE0], "a legacy Word document", asText),
-    ([0x1F, 0x8B], "compressed with gzip", "unpack it with gunzip"),
-    ([0xFD, 0x37, 0x7A, 0x58, 0x5A, 0], "compressed with xz", "unpack it with unxz"),
-    ([0x28, 0xB5, 0x2F, 0xFD], "compressed with zstd", "unpack it with unzstd"),
-    (Array("BZh91AY&SY".utf8), "compressed with bzip2", "unpack it with bunzip2"),
-    (Array("%PDF-".utf8), "a PDF document", asText),
-    (Array("{\\rtf".utf8), "a document in Rich Text Format", asText),
-    (Array("<!DOCTYPE".utf8), "a web page", asText),
-    (Array("<!doctype".utf8), "a web page", asText),
-    (Array("<html".utf8), "a web page", asText),
-  ]
+  /// The first bytes of ZIP, Word, gzip, xz and zstd files; then of bzip2, PDF, RTF and HTML.
+  private static let signatures: [[UInt8]] =
+    [
+      [0x50, 0x4B, 3, 4], [0xD0, 0xCF, 0x11, 0xE0], [0x1F, 0x8B],
+      [0xFD, 0x37, 0x7A, 0x58, 0x5A, 0],
+      [0x28, 0xB5, 0x2F, 0xFD],
+    ] + ["BZh91AY&SY", "%PDF-", "{\\rtf", "<!DOCTYPE", "<!doctype", "<html"].map { Array($0.utf8) }
 
   private static func otherFormat(_ document: Document) -> Diagnostic? {
-    guard let format = formats.first(where: { document.bytes.starts(with: $0.start) }) else {
-      return nil
+    let signature = signatures.first { document.bytes.starts(with: $0) }
+    return signature.map { finding(.format, at: $0.indices, notPlainText) }
+  }
+
+  /// Finds the source of a mail: Base64, or the line breaks and blanks of quoted-printable.
+  private static func mailSource(_ document: Document) -> Diagnostic? {
+    let lines = document.lines.map { document[$0.content] }
+    let isBase64 = lines.joined().allSatisfy { $0.isAlphanumeric || "+/=".utf8.contains($0) }
+    if isBase64, let first = lines.first, first.count >= 60 {
+      return finding(.format, at: first.indices, notPlainText)
     }
-    return finding(
-      .format, at: 0..<format.start.count, "the file is \(format.name); \(format.advice)")
+    let coded = lines.filter { line in
+      line.last == UInt8(ascii: "=") || line.suffix(3).elementsEqual("=20".utf8)
+        || line.starts(with: "=09".utf8)
+    }
+    // An encryption key or a comment can end like that too.
+    return coded.count > 2 ? finding(.format, at: coded[0].indices, notPlainText) : nil
   }
 
   /// Finds the capital letter with which a word processor or a phone begins each line.
