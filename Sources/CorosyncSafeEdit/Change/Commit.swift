@@ -195,8 +195,10 @@ extension Commit {
       observer.report(.written(change.id))
       reasons = change.loadAndVerify()
     }
+    let wasInterrupted = change.wasInterrupted
     var outcome = reasons.isEmpty ? change.keep() : change.rollBack(for: reasons)
     outcome = outcome.withVersionOfFile(self)
+    outcome.wasInterrupted = wasInterrupted
     // Nodes can have begun to compress only if the content was written and loaded.
     if change.writeFailures.isEmpty { outcome = outcome.warningOfCompression }
     // For the steps of a series, the quorum is checked only after the last one.

@@ -177,13 +177,13 @@ struct ChangeReporter: EditObserver {
     case .willRestart(let outcome):
       showFileOutcome(outcome)
       signals?.mayEnd(saying: [ChangeOutcomePrinter.stateBeforeRestart])
-    case .rollingBack(let reasons): willRollBack(for: reasons)
+    case .rollingBack(let reasons, let isInterruption):
+      willRollBack(for: reasons, isAfterSignal: isInterruption)
     }
   }
 
-  private func willRollBack(for reasons: [String]) {
-    // After a signal, the user has been told already what happens next.
-    let isAfterSignal = isInterruption(reasons)
+  /// After a signal, the user has been told already what happens next.
+  private func willRollBack(for reasons: [String], isAfterSignal: Bool) {
     // A signal that only pauses a series is no error.
     let isPause = isAfterSignal && signals?.pausesSeries == true
     if !isAfterSignal { progress.fail() }

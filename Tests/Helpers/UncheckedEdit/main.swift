@@ -23,7 +23,7 @@ struct Printer: EditObserver {
       if diesWhenWritten { kill(getpid(), SIGKILL) }
     case .reloading: print("reloading")
     case .proving(let version): print("proving \(version)")
-    case .rollingBack(let reasons): print("rolling back: \(reasons.joined(separator: "; "))")
+    case .rollingBack(let reasons, _): print("rolling back: \(reasons.joined(separator: "; "))")
     case .willWrite, .settled: break
     default: print("other")
     }

@@ -39,6 +39,7 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   /// The reason why the user has stopped the verification of the new content; nil if it was not
   /// stopped.
   private var interruption: String?
+  var wasInterrupted: Bool { interruption != nil }
 
   /// The uptime at which a node was first asked to load the new content; nil before that.
   private var startOfLoad: Duration?
@@ -72,7 +73,8 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
   mutating func place() { writeFailures = refusals(of: PlaceChange()) }
 
   mutating func loadAndVerify() -> [String] {
-    if let reason = observer.interruption { return [reason] }
+    interruption = observer.interruption
+    if let interruption { return [interruption] }
     startOfLoad = clock.uptime()
     failures = load(.new)
     if let interruption { return [interruption] }
@@ -168,11 +170,13 @@ struct ChangeOfAllNodes: WrittenChange, ReadsLocalNode {
 
   /// Returns one line for each cause of problems with a content.
   private func lines(for reports: [ReportedProblem], in content: Configuration) -> [String] {
-    if reports.isEmpty { return [] }
+    reports.isEmpty ? [] : summary(in: content).lines(for: reports)
+  }
+
+  private func summary(in content: Configuration) -> ProblemSummary {
     let steps = perChange.role.series?.plan.contents.map(configuration) ?? []
     return ProblemSummary(
-      nodes: group.map(\.node), configuration: content, linkNames: LinkNames(in: steps)
-    ).lines(for: reports)
+      nodes: group.map(\.node), configuration: content, linkNames: LinkNames(in: steps))
   }
 
   /// The current file of each node, which an uncertain outcome reports.
@@ -343,7 +347,7 @@ extension ChangeOfAllNodes {
     defer { sharedFile.unlock() }
     reasonsToKeep = []
     if let held = holdRollback(for: reasons) { return held }
-    observer.report(.rollingBack(reasons))
+    observer.report(.rollingBack(reasons, isInterruption: wasInterrupted))
     let outcome = restoreOldContent(for: reasons)
     return outcome.adding(losses.warnings(at: outcome.state, in: edit.live))
   }
@@ -371,8 +375,7 @@ extension ChangeOfAllNodes {
     // If no node answers any more, none was seen to run the old content, and the guards may have
     // kept the new content.
     guard unverified.isEmpty, !restored.isEmpty else {
-      return unfinishedRollback(
-        for: reasons, failures: lines(for: unverified, in: edit.live), state: files.lines)
+      return unfinishedRollback(for: reasons, unverified: unverified, state: files.lines)
     }
     return finishRollback(for: reasons, despite: writeRefusals)
   }
@@ -446,11 +449,13 @@ extension ChangeOfAllNodes {
     return unfinishedRollback(for: reasons, state: [state])
   }
 
-  private func unfinishedRollback(for reasons: [String], failures: [String] = [], state: [String])
-    -> EditOutcome
-  {
+  private func unfinishedRollback(
+    for reasons: [String], unverified: [ReportedProblem] = [], state: [String]
+  ) -> EditOutcome {
+    let repeated = summary(in: edit.live).lines(for: unverified, repeating: self.failures)
+    let failures = lines(for: unverified, in: edit.live)
     let account = FailureAccount(
-      ofRollbackFor: reasons, failures: failures, state: state, nextStep: .verify)
+      ofRollbackFor: reasons + repeated, failures: failures, state: state, nextStep: .verify)
     return outcome(.uncertain(reasons: reasons + failures + state), nil, of: edit.live)
       .explained(by: account)
   }

@@ -27,17 +27,17 @@ struct ProblemSummary {
     var links: [LinkNumber]
   }
 
-  private static let startOfOtherNodes = " (also on "
-
-  /// Returns a line without its list of the other nodes that have the same problem.
-  static func droppingOtherNodes(from line: String) -> Substring {
-    line[..<(line.firstRange(of: startOfOtherNodes)?.lowerBound ?? line.endIndex)]
-  }
-
   /// Returns the lines about faults of the network, and then those about all other problems.
   func lines(for reports: [ReportedProblem]) -> [String] {
     let withoutNetworkPath = reports.filter { $0.problem.path == nil }
     return faults(in: reports).map(line) + otherLines(for: withoutNetworkPath)
+  }
+
+  /// Returns those lines whose message was in earlier reports, whichever nodes have sent it.
+  func lines(for reports: [ReportedProblem], repeating earlier: [ReportedProblem]) -> [String] {
+    let known = Set(earlier.map(\.problem.message))
+    return otherLines(
+      for: reports.filter { $0.problem.path == nil && known.contains($0.problem.message) })
   }
 
   /// Returns one line for each message, which names all nodes that have reported it.
@@ -46,7 +46,7 @@ struct ProblemSummary {
       let others = reports.filter { $0.problem == first.problem && $0.node != first.node }
       let names = others.map { escaped($0.label) }.uniqued()
       if names.isEmpty { return line(for: first) }
-      return line(for: first) + Self.startOfOtherNodes + list(names) + ")"
+      return "\(line(for: first)) (also on \(list(names)))"
     }
   }
 

@@ -43,6 +43,9 @@ protocol WrittenChange {
   /// The reasons why some of the files were not replaced; empty if all were.
   var writeFailures: [String] { get }
 
+  /// True if the observer has stopped ``loadAndVerify()``, and nothing has failed.
+  var wasInterrupted: Bool { get }
+
   /// Makes the cluster run the files; returns the reasons why it does not, or none.
   mutating func loadAndVerify() -> [String]
 

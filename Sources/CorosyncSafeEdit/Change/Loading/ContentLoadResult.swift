@@ -5,6 +5,9 @@ struct ContentLoadResult {
   /// The reasons why the cluster does not run the content; empty if it does.
   var reasons: [String]
 
+  /// True if the only one of the ``reasons`` is that the observer has stopped the wait.
+  var wasInterrupted = false
+
   /// The `config_version` of each of the copies that members keep in place of the shared file.
   var keptVersions: [UInt64] = []
 

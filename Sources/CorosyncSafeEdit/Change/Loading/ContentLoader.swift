@@ -42,7 +42,8 @@ struct ContentLoader: ReadsLocalNode {
     let loadTime = clock.uptime()
     var warningsOfJournal: [String] = []
     let loader = isJustWritten ? self : acceptingBadLinks
-    let result = loader.verifyAndCorrectPings(
+    var interruption: String?
+    var result = loader.verifyAndCorrectPings(
       after: failure, of: configuration, over: former, before: before
     ) { state in
       // The stage is recorded at once: if this node's daemon dies, nobody can see any more that
@@ -54,8 +55,10 @@ struct ContentLoader: ReadsLocalNode {
       guard !isRollback, isKnownWhoLoads(configuration, in: state, since: loadTime) else {
         return nil
       }
-      return observer.interruption
+      interruption = observer.interruption
+      return interruption
     }
+    result.wasInterrupted = interruption != nil && result.reasons.count == 1
     warnings += warningsOfJournal + result.warnings
     return result
   }

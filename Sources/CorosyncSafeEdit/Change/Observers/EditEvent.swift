@@ -63,5 +63,7 @@ public indirect enum EditEvent: Sendable {
   /// The file is as requested, and the nodes are asked next if they need a restart.
   case willRestart(after: FileOutcome)
   /// The cluster does not run the new content, for these reasons, and the old content is restored.
-  case rollingBack([String])
+  ///
+  /// `isInterruption` is true if nothing has failed, and the observer has stopped the change.
+  case rollingBack([String], isInterruption: Bool)
 }

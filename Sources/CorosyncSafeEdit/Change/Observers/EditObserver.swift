@@ -28,11 +28,6 @@ public protocol EditObserver: Sendable {
 extension EditObserver {
   public var interruption: String? { nil }
   public var showsWaits: Bool { false }
-
-  /// Returns true if the ``interruption`` is the only one of the reasons for a rollback.
-  package func isInterruption(_ reasons: [String]) -> Bool {
-    interruption.map { reasons == [$0] } ?? false
-  }
 }
 
 /// An observer that agrees to every change that passes all checks and ignores all events.

@@ -11,11 +11,12 @@ struct ChangeOfOneFile: WrittenChange, UsesEditContext {
 
   var id: EntryID { held.entry.id }
   var writeFailures: [String] { [] }
+  var wasInterrupted: Bool { load.wasInterrupted }
 
   mutating func loadAndVerify() -> [String] {
     guard let cluster else { return [] }
     load =
-      observer.interruption.map { ContentLoadResult(reasons: [$0]) }
+      observer.interruption.map { ContentLoadResult(reasons: [$0], wasInterrupted: true) }
       ?? context.loader(cluster: cluster).loadAndVerify(
         edit.candidate, over: edit.live, before: edit.state, isJustWritten: true, recordingIn: held,
         &warnings)

@@ -22,8 +22,9 @@ struct OneFileRollback: UsesEditContext {
       nodesThatLoaded(edit.candidate, held.entry, in: state) == .thisNode
     {
       load.reasons.append(Self.adviceForSeparateFiles)
+      load.wasInterrupted = false
     }
-    observer.report(.rollingBack(load.reasons))
+    observer.report(.rollingBack(load.reasons, isInterruption: load.wasInterrupted))
     var warnings = warnings
     let contents = Contents(old: edit.live, new: edit.candidate, before: edit.state)
     let result = restore(contents, held, on: cluster, above: load.keptVersions, &warnings)

@@ -80,6 +80,9 @@ public struct EditOutcome: Sendable {
   /// True if the ``result`` is `held`.
   public var isRollbackHeld: Bool { if case .held = result { true } else { false } }
 
+  /// True if the change was rolled back only because the observer has stopped it.
+  var wasInterrupted = false
+
   /// See ``failureAccount``; nil if the reasons of the result are all causes.
   var detailedAccount: FailureAccount?
 }

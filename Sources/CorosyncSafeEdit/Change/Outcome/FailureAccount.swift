@@ -36,9 +36,7 @@ extension FailureAccount {
     ofRollbackFor reported: [String], failures: [String], state: [String] = [],
     nextStep: Continuation
   ) {
-    let known = Set(reported.map(ProblemSummary.droppingOtherNodes))
-    let new = failures.filter { !known.contains(ProblemSummary.droppingOtherNodes(from: $0)) }
-      .map { "the rollback failed: \($0)" }
+    let new = failures.filter { !reported.contains($0) }.map { "the rollback failed: \($0)" }
     let repetition = failures.isEmpty ? [] : ["the rollback failed for the same reason"]
     self.init(new.isEmpty ? repetition : new, state: state, nextStep: nextStep)
   }

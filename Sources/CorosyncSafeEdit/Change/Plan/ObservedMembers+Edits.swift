@@ -72,7 +72,8 @@ extension ObservedMembers {
       let state = try? clusterState()
       let runsFile = state?.versionsOfMembers.allSatisfy { $0 == file.version } == true
       let reasons = error.reasons.map(\.description)
-      observer.report(.rollingBack(reasons))
+      let isInterruption = if case .interrupted = error { true } else { false }
+      observer.report(.rollingBack(reasons, isInterruption: isInterruption))
       return .single(
         EditOutcome(
           runsFile ? .rolledBack(reasons: reasons) : .uncertain(reasons: []), edit,

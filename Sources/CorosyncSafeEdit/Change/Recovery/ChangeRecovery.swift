@@ -242,7 +242,7 @@ extension ChangeRecovery {
         held, .init(old: unverified.beforeUserChange, new: contents.new, before: contents.before),
         undoing: unverified.userChange, .now(cluster), &warnings)
     } else {
-      observer.report(.rollingBack(load.reasons))
+      observer.report(.rollingBack(load.reasons, isInterruption: load.wasInterrupted))
       back = rollback.restore(contents, held, on: cluster, above: load.keptVersions, &warnings)
     }
     guard back.reasons.isEmpty else { return .failed(reasons: load.reasons + back.reasons) }

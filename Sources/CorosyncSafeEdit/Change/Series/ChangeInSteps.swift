@@ -104,7 +104,9 @@ struct ChangeInSteps: UsesEditContext {
     default:
       // The series has stopped between two steps.
       let reasons = [reason(for: forward.ending)]
-      observer.report(.rollingBack(reasons))
+      let isPaused = if case .paused = forward.ending { true } else { false }
+      observer.report(
+        .rollingBack(reasons, isInterruption: isPaused && observer.interruption != nil))
       return rollBack(forward, of: loop, edit, for: reasons)
     }
   }

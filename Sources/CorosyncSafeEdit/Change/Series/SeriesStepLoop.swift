@@ -65,9 +65,9 @@ struct SeriesStepLoop: UsesEditContext {
             return outcome(.failed(made.withRollbackRefused(for: harm)))
           case .unknown: return outcome(.failed(made))
           }
-        case .rolledBack(let reasons):
+        case .rolledBack:
           var failure = outcome(.failed(made))
-          failure.wasInterrupted = observer.isInterruption(reasons)
+          failure.wasInterrupted = made.wasInterrupted
           return failure
         case .held, .uncertain, .dryRun: return outcome(.failed(made))
         }
@@ -103,8 +103,8 @@ struct SeriesStepLoop: UsesEditContext {
 
   /// Reports if a step has succeeded, unless the user has interrupted it.
   private func reportEnd(of step: SeriesStep, _ outcome: EditOutcome) {
-    if case .rolledBack(let reasons) = outcome.result {
-      if !observer.isInterruption(reasons) { observer.report(.stepRolledBack(step)) }
+    if case .rolledBack = outcome.result {
+      if !outcome.wasInterrupted { observer.report(.stepRolledBack(step)) }
     } else {
       observer.report(.stepEnded(step, succeeded: FileOutcome.single(outcome).isSuccess))
     }

@@ -60,7 +60,8 @@ struct SeriesStepWriter: UsesEditContext {
       }
       return EditOutcome(
         result: first.result, edit: edit, entry: first.entry, version: last.version,
-        nodes: last.nodes, state: last.state, warnings: first.warnings + last.warnings)
+        nodes: last.nodes, state: last.state, warnings: first.warnings + last.warnings,
+        wasInterrupted: first.wasInterrupted)
     } catch {
       return checkingMembers(of: first).adding([
         "the short timers could not be removed: \(error.problem)", timers.warning(about: live),

@@ -43,6 +43,19 @@ struct ProblemSummaryTests {
     #expect(all == ["the cluster has split: the connection was lost between all nodes"])
   }
 
+  @Test func aProblemIsRepeatedEvenIfOtherNodesReportIt() {
+    func reports(_ message: String, of nodes: ClosedRange<UInt32>) -> [ReportedProblem] {
+      nodes.map {
+        ReportedProblem(node: NodeID(rawValue: $0), label: "n\($0)", problem: LoadProblem(message))
+      }
+    }
+    let summary = ProblemSummary(
+      nodes: Self.nodes, configuration: Self.steps[0], linkNames: LinkNames(in: []))
+    let later = reports("refused", of: 1...2) + reports("hangs", of: 3...3)
+    let repeated = summary.lines(for: later, repeating: reports("refused", of: 1...1))
+    #expect(repeated == ["n1: refused (also on n2)"])
+  }
+
   @Test func theSameProblemOfSeveralNodesIsOneLine() {
     let found = lines(atStep: 3) { node, _ in node <= 3 ? [.notQuorate] : [] }
     #expect(found == ["n1: the cluster is no longer quorate (also on n2 and n3)"])

@@ -5,8 +5,6 @@ import Testing
 struct FailureAccountTests {
   @Test(arguments: [
     ("uno: refused", "uno: refused", "the rollback failed for the same reason"),
-    ("uno: refused", "uno: refused (also on dos)", "the rollback failed for the same reason"),
-    ("uno: refused (also on dos)", "uno: refused", "the rollback failed for the same reason"),
     ("uno: refused", "uno: hangs (also on dos)", "the rollback failed: uno: hangs (also on dos)"),
   ])
   func `a failed rollback names only a new cause`(reason: String, failure: String, told: String) {
