@@ -69,7 +69,7 @@ extension SafeEditError {
     case .unfinished: .uncertain
     case .edit, .refused, .staleCandidate, .declined, .workDeclined, .interrupted, .outrun, .busy,
       .migration, .unfinishedSeries, .seriesBusy, .seriesElsewhere, .differentFiles, .objected,
-      .nodeRefused, .awaitsWord:
+      .nodeRefused, .awaitsConfirmation:
       .refused
     }
   }
@@ -89,7 +89,7 @@ extension SeriesOutcome {
   var exitStatus: ExitStatus {
     switch ending {
     case .completed, .dryRun, .dropped: .done
-    case .unconfirmed: .rolledBack
+    case .rolledBackUnconfirmed: .rolledBack
     case .paused, .overtaken: .refused
     case .stopped(let error): error.exitStatus
     case .failed(let step): step.exitStatus

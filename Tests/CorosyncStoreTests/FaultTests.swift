@@ -42,7 +42,7 @@ import Testing
       let written = try bench.write()
       #expect(bench.files.bytes(at: bench.live) == StoreBench.new, comment)
       #expect(
-        written.entry.entry.stage == (written.doubts.isEmpty ? .written : .prepared)
+        written.entry.entry.stage == (written.warnings.isEmpty ? .written : .prepared)
           || isNotDurable(written), comment)
       written.entry.release()
     } catch {
@@ -65,7 +65,7 @@ import Testing
   }
 
   private func isNotDurable(_ written: Written) -> Bool {
-    if case .notDurable? = written.doubts.first { true } else { false }
+    if case .notDurable? = written.warnings.first { true } else { false }
   }
 
   @Test func aRehearsedFileThatCannotBeRemovedIsNamed() throws {
@@ -78,7 +78,7 @@ import Testing
     bench.files.set(.rule { call, _ in call.name == "unlink" ? .ioError : nil })
     do {
       _ = try store.stage(
-        StoreBench.new, wayBack: StoreBench.old, over: snapshot, as: StoreBench.change, id: id,
+        StoreBench.new, rollback: StoreBench.old, over: snapshot, as: StoreBench.change, id: id,
         under: lock)
       Issue.record("the change was staged")
     } catch {
@@ -135,7 +135,7 @@ import Testing
     let written = try bench.write()
     #expect(written.entry.entry.stage == .written)
     #expect(
-      written.doubts.map(\.description) == [
+      written.warnings.map(\.description) == [
         #"the new content of "/etc/corosync/corosync.conf" is in place but may not survive a power"#
           + #" failure: cannot fsync "/etc/corosync": input/output error (EIO)"#
       ])

@@ -41,7 +41,7 @@ import Testing
   @Test func replacesTheFile() throws {
     let before = try files.status(at: live)
     let written = try write(try store())
-    #expect(written.doubts.isEmpty)
+    #expect(written.warnings.isEmpty)
     #expect(try bytes(live) == StoreBench.new)
     #expect(try files.status(at: live).inode != before.inode)
     #expect(Set(try files.names(in: directory).map(\.string)) == ["corosync.conf", "state"])

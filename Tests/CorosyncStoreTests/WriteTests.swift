@@ -12,7 +12,7 @@ import Testing
     let written = try bench.write()
     #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.new)
     #expect(bench.files.list(bench.directory) == ["corosync.conf"])
-    #expect(written.doubts.isEmpty)
+    #expect(written.warnings.isEmpty)
     let entry = written.entry.entry
     #expect(entry.stage == .written)
     #expect(entry.file == StoreBench.live)
@@ -178,9 +178,10 @@ import Testing
     let written = try bench.write()
     #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.new)
     #expect(try bench.files.status(at: StoreBench.live).permissions == left)
-    guard case .notKept(StoreBench.live, lost)? = written.doubts.first, written.doubts.count == 1
+    guard case .notKept(StoreBench.live, lost)? = written.warnings.first,
+      written.warnings.count == 1
     else {
-      Issue.record("\(written.doubts)")
+      Issue.record("\(written.warnings)")
       return
     }
     #expect(written.entry.entry.stage == .written)
@@ -216,7 +217,7 @@ import Testing
       disk.setName(new.name, in: new.directory, to: old.inode)
     }
     let written = try bench.write()
-    #expect(written.doubts.isEmpty)
+    #expect(written.warnings.isEmpty)
     #expect(bench.files.bytes(at: StoreBench.live) == StoreBench.new)
   }
 

@@ -26,7 +26,7 @@ import Testing
       return Result {
         try program.live(command: "verify")
           .editor(EditOptions(reachingFrom: program), observer: SilentObserver())
-          .otherNodes().nodes.count { $0.sight != nil }
+          .otherNodes().nodes.count { $0.comparison != nil }
       }
     }.get()
     #expect(answers == nodes - 1)

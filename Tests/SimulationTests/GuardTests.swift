@@ -213,10 +213,10 @@ import Testing
     let lock = try store.lock(waiting: .zero)
     defer { lock.release() }
     let change = Change(
-      command: "set", oldVersion: "7", newVersion: "8", wayBackVersion: "9", user: 0,
+      command: "set", oldVersion: "7", newVersion: "8", rollbackVersion: "9", user: 0,
       members: [1, 2, 3])
     let held = try store.stage(
-      Self.content(8), wayBack: Self.content(9), over: store.read(), as: change,
+      Self.content(8), rollback: Self.content(9), over: store.read(), as: change,
       id: Self.id, under: lock)
     defer { held.release() }
     if stage == .verified { _ = try store.place(.new, of: held, under: lock) }

@@ -283,7 +283,7 @@ struct Operator: Sendable {
     }
     return switch error {
     case .unfinishedSeries, .unfinished: refusal(for: error.reasons, offersRecovery: true)
-    case .awaitsWord: Refusal(text: "\(error)", awaitsConfirmation: true)
+    case .awaitsConfirmation: Refusal(text: "\(error)", awaitsConfirmation: true)
     default: refusal(for: error.reasons, offersRecovery: false)
     }
   }

@@ -27,7 +27,7 @@ public struct EditOptions: Sendable {
   ///
   /// If you don't set it, it is 30 seconds, or as long as a rollback can take with the timers of the
   /// cluster if that is longer.
-  public var proofLimit: Duration {
+  public var verificationLimit: Duration {
     get { chosenVerificationLimit ?? defaultVerificationLimit }
     set { chosenVerificationLimit = newValue }
   }
@@ -96,7 +96,7 @@ public struct EditOptions: Sendable {
     nodeSetup.clusterLog = machine.clusterLog
   }
 
-  /// Returns these options with a default ``proofLimit`` that is as long as a failed change can
+  /// Returns these options with a default ``verificationLimit`` that is as long as a failed change can
   /// disturb the cluster, but at most an hour.
   func allowing(_ budget: TimeBudget) -> EditOptions {
     var options = self
@@ -105,7 +105,7 @@ public struct EditOptions: Sendable {
     return options
   }
 
-  /// Returns these options with a default ``proofLimit`` for the timers in the file of a daemon.
+  /// Returns these options with a default ``verificationLimit`` for the timers in the file of a daemon.
   func allowingForTimers(inFileAt path: String?) -> EditOptions {
     guard let path, let bytes = try? FileReader.readInTime(path) else { return self }
     let running = Configuration(Document(bytes))

@@ -216,8 +216,8 @@ extension SafeEditor {
   ///
   /// If a shared file was replaced in the last seconds, waits up to five seconds for the nodes to
   /// load it. Throws ``SafeEditError/store(_:)`` or ``SafeEditError/cluster(_:)``.
-  package func runningProof() throws(SafeEditError) -> RunningProof? {
-    try context.clusterComparison.compare()
+  package func compareWithCluster() throws(SafeEditError) -> ClusterComparison? {
+    try context.clusterComparer.compare()
   }
 
   /// Checks the copies that the other members have of a shared file, and their key files.
@@ -225,9 +225,9 @@ extension SafeEditor {
   /// - Returns: The problems, one clause each, and the nodes that could not be asked. Both are
   ///   empty if there are no copies or if ``EditOptions/reach`` is nil.
   func copyFaults(
-    in proof: RunningProof
+    in comparison: ClusterComparison
   ) -> (messages: [String], missing: [UnreachableNode]) {
-    context.clusterComparison.copyFaults(in: proof)
+    context.clusterComparer.copyFaults(in: comparison)
   }
 
   /// Returns the states of the other members, if they have their own files.
@@ -313,7 +313,7 @@ extension SafeEditor {
 
   /// Waits until the nodes have completed an interrupted change of all nodes, or undone it.
   ///
-  /// Throws ``SafeEditError/awaitsWord(_:secondsLeft:)`` if the change waits for a confirmation.
+  /// Throws ``SafeEditError/awaitsConfirmation(_:secondsLeft:)`` if the change waits for a confirmation.
   package func awaitOpenChange() throws(SafeEditError) {
     context.awaitOwnPmxcfs()
     try context.openChangeWait.run()

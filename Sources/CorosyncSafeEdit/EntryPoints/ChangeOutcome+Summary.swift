@@ -76,7 +76,7 @@ extension Summary {
     switch outcome.ending {
     case .completed: self.init(of: .verified)
     case .dryRun: self = .dryRun
-    case .unconfirmed: self.init(of: .rolledBack(reasons: [outcome.rollbackCause.clause]))
+    case .rolledBackUnconfirmed: self.init(of: .rolledBack(reasons: [outcome.rollbackCause.clause]))
     case .dropped: self.init(result: progress, reasons: ["the remaining steps were cancelled"])
     case .overtaken: self.init(result: progress, reasons: ["someone else changed the file"])
     case .paused: self.init(result: progress, reasons: ["it was interrupted"], needsRecovery: true)

@@ -133,7 +133,7 @@ extension ConfigurationFile {
   ///   - bytes: The new content.
   ///   - snapshot: The file as it was when the new content was made from it.
   /// - Returns: The problems that remain although the new content is in place, as in
-  ///   ``Written/doubts``.
+  ///   ``Written/warnings``.
   /// - Throws: ``StoreError/changedMeanwhile(now:)``, ``StoreError/otherHardLinks(_:count:)``,
   ///   errors of reading, or ``StoreError/write(_:)``, which says what the file contains now.
   public func replace(

@@ -31,7 +31,7 @@ extension ConfigurationStore {
         file, on: backend, ifStill: snapshot, allowingHardLinks: allowingHardLinks)
       let held = try journal.begin(
         change, of: file.realPath, from: snapshot.bytes, to: bytes, under: lock)
-      var doubts: [StoreError]
+      var warnings: [StoreError]
       do throws(WriteErrorWithStage) {
         // On pmxcfs, the old content is first saved beside the file, as `corosync.conf.bak`.
         if !keepingBackup, let backup = backend.pmxcfs?.backup(of: file.realPath),
@@ -39,7 +39,7 @@ extension ConfigurationStore {
         {
           try writer.copy(to: backup, by: name)
         }
-        doubts = try writer.replace(with: bytes, by: held.entry.temporaryName)
+        warnings = try writer.replace(with: bytes, by: held.entry.temporaryName)
       } catch {
         // The entry is closed only if the file is unchanged and no temporary file is left.
         if error.isClean {
@@ -53,9 +53,9 @@ extension ConfigurationStore {
       do throws(StoreError) {
         try held.advance(to: .written)
       } catch {
-        doubts.append(error)
+        warnings.append(error)
       }
-      return Written(entry: held, doubts: doubts)
+      return Written(entry: held, warnings: warnings)
     }
   }
 }
@@ -71,7 +71,7 @@ public struct Written: Sendable {
   /// ``StoreError/notKept(_:_:)`` that the new file lacks attributes of the old one. Any other
   /// error comes from recording the stage ``Stage/written``; the entry stays at ``Stage/prepared``
   /// then.
-  public let doubts: [StoreError]
+  public let warnings: [StoreError]
 }
 
 /// Changes that all nodes make together.
@@ -83,20 +83,20 @@ extension ConfigurationStore {
   ///
   /// - Parameters:
   ///   - bytes: The new content.
-  ///   - wayBack: The old content with a `config_version` above that of the new content.
+  ///   - rollback: The old content with a `config_version` above that of the new content.
   ///   - snapshot: The file as it was when the new content was made from it.
-  ///   - change: The description of the change, with ``Change/wayBackVersion``.
+  ///   - change: The description of the change, with ``Change/rollbackVersion``.
   ///   - id: The id of the change, which is the same on every node.
   ///   - lock: The write lock.
   ///   - allowingHardLinks: True to continue if the file has other hard links.
   /// - Returns: The entry at stage ``Stage/staged``.
   /// - Throws: The errors of ``write(_:over:as:under:allowingHardLinks:keepingBackup:)``.
   package func stage(
-    _ bytes: [UInt8], wayBack: [UInt8], over snapshot: Snapshot, as change: Change, id: EntryID,
+    _ bytes: [UInt8], rollback: [UInt8], over snapshot: Snapshot, as change: Change, id: EntryID,
     under lock: WriteLock, allowingHardLinks: Bool = false
   ) throws(StoreError) -> HeldEntry {
     guard lock.isHeld else { throw .lockReleased }
-    guard max(bytes.count, wayBack.count) <= sizeLimit else {
+    guard max(bytes.count, rollback.count) <= sizeLimit else {
       throw .tooLarge(file.realPath, limit: sizeLimit)
     }
     return try file.inHeldFolder { (file) throws(StoreError) in
@@ -104,7 +104,7 @@ extension ConfigurationStore {
         file, on: backend, ifStill: snapshot, allowingHardLinks: allowingHardLinks)
       try writer.rehearse(with: bytes, by: id.temporaryName(for: file.realPath))
       return try journal.begin(
-        change, of: file.realPath, from: snapshot.bytes, to: bytes, wayBack: wayBack, as: id,
+        change, of: file.realPath, from: snapshot.bytes, to: bytes, rollback: rollback, as: id,
         under: lock)
     }
   }
@@ -113,7 +113,7 @@ extension ConfigurationStore {
   /// entry.
   ///
   /// - Returns: The problems that remain although the content is in place, as in
-  ///   ``Written/doubts``.
+  ///   ``Written/warnings``.
   /// - Throws: ``StoreError/changedMeanwhile(now:)`` if another program has changed the file, or
   ///   the errors of ``write(_:over:as:under:allowingHardLinks:keepingBackup:)``.
   public func place(

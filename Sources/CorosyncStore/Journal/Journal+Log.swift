@@ -13,7 +13,7 @@ extension Journal {
       switch content {
       case .old: change.oldVersion
       case .new: change.newVersion
-      case .wayBack: change.wayBackVersion
+      case .rollback: change.rollbackVersion
       }
     let isUndo = change.undoes != nil || change.step?.isUndone == true
     let verb = content == .new && !isUndo ? "wrote" : "rolled back"

@@ -150,26 +150,26 @@ extension Journal {
   ///   - file: The live file, without symbolic links.
   ///   - old: Its current content.
   ///   - new: Its new content.
-  ///   - wayBack: The rollback file of a change of all nodes; nil for other changes.
+  ///   - rollback: The rollback file of a change of all nodes; nil for other changes.
   ///   - id: The id of a change of all nodes, which is the same on every node; nil for the next
   ///     free id.
   ///   - lock: The write lock, which protects the numbers of entries.
-  /// - Returns: The entry at stage ``Stage/prepared``, or at ``Stage/staged`` if `wayBack` is
+  /// - Returns: The entry at stage ``Stage/prepared``, or at ``Stage/staged`` if `rollback` is
   ///   given.
   /// - Throws: ``StoreError/call(_:)``, with nothing recorded, or ``StoreError/lockReleased``.
   package func begin(
     _ change: Change, of file: FilePath, from old: [UInt8], to new: [UInt8],
-    wayBack: [UInt8]? = nil, as id: EntryID? = nil, under lock: WriteLock
+    rollback: [UInt8]? = nil, as id: EntryID? = nil, under lock: WriteLock
   ) throws(StoreError) -> HeldEntry {
     guard lock.isHeld else { throw .lockReleased }
     // This is called even if the id is given, because it also removes partial entries.
     let nextID = try folder.nextID()
     let id = id ?? nextID
     var entry = JournalEntry(
-      id: id, file: file, stage: wayBack == nil ? .prepared : .staged, change: change,
+      id: id, file: file, stage: rollback == nil ? .prepared : .staged, change: change,
       process: process, temporaryName: try id.temporaryName(for: file))
     var files: [(name: String, bytes: [UInt8])] = []
-    let contents: [(RecordedContent, [UInt8]?)] = [(.old, old), (.new, new), (.wayBack, wayBack)]
+    let contents: [(RecordedContent, [UInt8]?)] = [(.old, old), (.new, new), (.rollback, rollback)]
     for (content, bytes) in contents {
       guard let bytes else { continue }
       entry.checksums[content] = Checksum(bytes).text

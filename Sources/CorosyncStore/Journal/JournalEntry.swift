@@ -52,14 +52,14 @@ public struct JournalEntry: Hashable, Sendable {
   package var concernsCluster: Bool { change.members != nil }
 
   /// True if all nodes make the change together, each with its own file.
-  public var isOfAllNodes: Bool { change.wayBackVersion != nil }
+  public var isOfAllNodes: Bool { change.rollbackVersion != nil }
 
   /// Finds out which content of the entry is equal to `bytes`; nil if none is.
   ///
   /// This works even if the file of a content is lost and only its checksum is left.
   func content(equalTo bytes: [UInt8]) -> RecordedContent? {
     let checksum = Checksum(bytes).text
-    return [RecordedContent.new, .old, .wayBack].first { checksums[$0] == checksum }
+    return [RecordedContent.new, .old, .rollback].first { checksums[$0] == checksum }
   }
 }
 
@@ -75,7 +75,7 @@ extension JournalEntry {
     text.append("temporary", temporaryName.bytes)
     text.append("old-version", change.oldVersion?.utf8)
     text.append("new-version", change.newVersion?.utf8)
-    text.append("way-back-version", change.wayBackVersion?.utf8)
+    text.append("way-back-version", change.rollbackVersion?.utf8)
     text.append("command", change.command.utf8)
     text.append("user", String(change.user).utf8)
     text.append("login", change.login?.utf8)
@@ -127,7 +127,7 @@ extension Change {
       command: try text.required("command") { $0 },
       oldVersion: text.text("old-version"),
       newVersion: text.text("new-version"),
-      wayBackVersion: text.text("way-back-version"),
+      rollbackVersion: text.text("way-back-version"),
       user: try text.required("user") { UInt32($0) },
       login: text.text("login"),
       undoes: try text.optional("undoes") { EntryID($0) },
@@ -160,7 +160,7 @@ public struct Change: Hashable, Sendable {
   /// Nil for a change of this node alone, because its rollback file is created on demand.
   ///
   /// All nodes that make a change together record the same contents and versions.
-  public var wayBackVersion: String?
+  public var rollbackVersion: String?
 
   /// The numeric id of the user who makes the change.
   public var user: UInt32
@@ -193,13 +193,13 @@ public struct Change: Hashable, Sendable {
   /// Creates the description of a change.
   public init(
     command: String, oldVersion: String? = nil, newVersion: String? = nil,
-    wayBackVersion: String? = nil, user: UInt32,
+    rollbackVersion: String? = nil, user: UInt32,
     login: String? = nil, undoes: EntryID? = nil, members: [UInt32]? = nil
   ) {
     self.command = command
     self.oldVersion = oldVersion
     self.newVersion = newVersion
-    self.wayBackVersion = wayBackVersion
+    self.rollbackVersion = rollbackVersion
     self.user = user
     self.login = login
     self.undoes = undoes
@@ -262,5 +262,5 @@ public enum RecordedContent: String, Hashable, Sendable, CaseIterable {
   case new = "new.conf"
   /// The rollback file of a change of all nodes: the old content, with a higher `config_version`
   /// than the new content.
-  case wayBack = "back.conf"
+  case rollback = "back.conf"
 }

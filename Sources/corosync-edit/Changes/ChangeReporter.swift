@@ -166,7 +166,8 @@ struct ChangeReporter: EditObserver {
     case .reloading: progress.stage("reloading")
     case .reloadingForPings:
       progress.stage("reloading again for the new ping timers")
-    case .proving(let version): progress.stage("waiting for every member to run version \(version)")
+    case .verifying(let version):
+      progress.stage("waiting for every member to run version \(version)")
     case .stillWaiting(let clause): progress.stage(clause)
     // `stillWaiting` says more about this wait.
     case .waitingFor: break

@@ -51,7 +51,7 @@ extension SafeEditError {
   /// Advice that is not in the text of the error.
   var advice: [String] {
     switch self {
-    case .unfinishedSeries, .seriesElsewhere, .awaitsWord:
+    case .unfinishedSeries, .seriesElsewhere, .awaitsConfirmation:
       blockingWork.map { UnfinishedWorkAdvisor($0).lines } ?? []
     case .unfinished(_, let recovery): recovery.result.advice
     case .store(.otherHardLinks): ["  to override: --force hard-links"]

@@ -47,9 +47,9 @@ struct SeriesText {
       "\(pendingRestart.state): \(Self.result(of: outcome.series.contents, network: network))"
         + nodesAndVersion
     case .completed: "done: all steps are rolled back\(nodesAndVersion)"
-    case .unconfirmed where outcome.wasInterrupted:
+    case .rolledBackUnconfirmed where outcome.wasInterrupted:
       "rolled back: \(Self.unchanged(in: outcome.series.contents))\(nodesAndVersion)"
-    case .unconfirmed: "rolled back: \(outcome.rollbackCause.clause)"
+    case .rolledBackUnconfirmed: "rolled back: \(outcome.rollbackCause.clause)"
     case .dropped: "\(positionText); the remaining steps are cancelled"
     case .dryRun: "dry run: nothing was written"
     case .paused, .stopped: "stopped: \(positionText)"
@@ -171,7 +171,7 @@ struct SeriesText {
     case .paused, .stopped, .dropped: isAnyStepApplied
     case .failed(let step) where step.exitStatus == .rolledBack:
       isAnyStepApplied || outcome.wasInterrupted
-    case .failed, .completed, .dryRun, .unconfirmed, .overtaken: false
+    case .failed, .completed, .dryRun, .rolledBackUnconfirmed, .overtaken: false
     }
   }
 
@@ -237,7 +237,7 @@ extension SeriesOutcome {
   var leavesStepsToRecover: Bool {
     if wasDiscarded { return false }
     return switch ending {
-    case .completed, .unconfirmed, .dryRun, .dropped, .overtaken: false
+    case .completed, .rolledBackUnconfirmed, .dryRun, .dropped, .overtaken: false
     case .paused, .stopped: true
     case .failed(let step): !step.needsAttentionFirst
     }

@@ -108,7 +108,7 @@ extension ChangesOfOneCommand {
   /// The `config_version` before the first entry and after the last one, or its rollback.
   fileprivate var versions: String {
     let end = entries.last ?? first
-    let rollback = end.stage == .rolledBack ? end.change.wayBackVersion : nil
+    let rollback = end.stage == .rolledBack ? end.change.rollbackVersion : nil
     func text(_ version: String?) -> String { versionText(version.flatMap { UInt64($0) }) }
     return "\(text(first.change.oldVersion)) -> \(text(rollback ?? end.change.newVersion))"
   }

@@ -216,6 +216,6 @@ extension EditOptions {
     self.isDryRun = isDryRun
     self.reach = reach
     self.forced = Set(forced)
-    if let limit { proofLimit = limit }
+    if let limit { verificationLimit = limit }
   }
 }

@@ -38,12 +38,12 @@ import Testing
     #expect(
       bench.witness.events
         == ["confirm", "written", "reloading", "proving 8", "reloading for pings", "proving 8"])
-    #expect(try bench.editor().runningProof()?.verification.failures == [])
+    #expect(try bench.editor().compareWithCluster()?.verification.failures == [])
   }
 
   @Test func aLossOfQuorumIsProvedWhereItIsForced() throws {
     var bench = try TwinBench()
-    bench.options.proofLimit = .seconds(1)
+    bench.options.verificationLimit = .seconds(1)
     bench.cluster.whenReloaded { cluster in cluster.change { $0.isQuorate = false } }
     bench.options.forced = ["quorum-lost"]
     let outcome = try bench.setToken()
@@ -61,7 +61,8 @@ import Testing
         "link 0 still uses the previous ping timers; run \"corosync-edit reload\""
       ])
     #expect(bench.cluster.reloads.count == 2)
-    #expect(try bench.editor().runningProof()?.verification.failures == [.pingsDiffer(.lowest)])
+    #expect(
+      try bench.editor().compareWithCluster()?.verification.failures == [.pingsDiffer(.lowest)])
   }
 
   /// If several lines set one key, the daemon uses the last.

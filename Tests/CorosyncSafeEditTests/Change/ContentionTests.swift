@@ -90,7 +90,7 @@ import Testing
   @Test func aRefusalNamesNodeAndProcessOfTheOpenChange() {
     func change(_ process: Int32, isGuarded: Bool) -> NodeOpenChange {
       NodeOpenChange(
-        entry: "2026-01-02T03:04:05Z-7", secondsForWord: nil, isGuarded: isGuarded, isNew: true,
+        entry: "2026-01-02T03:04:05Z-7", secondsToConfirm: nil, isGuarded: isGuarded, isNew: true,
         isAtRest: false, process: process)
     }
     let error = SafeEditError.notSettled([
@@ -202,7 +202,7 @@ import Testing
   @Test func aProgramThatTakesTooLongIsLeftAlone() throws {
     var bench = try TwinBench()
     bench.options.lockLimit = .milliseconds(50)
-    bench.options.proofLimit = .milliseconds(50)
+    bench.options.verificationLimit = .milliseconds(50)
     let store = try bench.store(1)
     let held: HeldEntry = try {
       let lock = try store.lock()

@@ -76,7 +76,7 @@ struct TwinBench {
       options.nodeSetup.clusterLog = pmxcfs.log
     }
     options.lockLimit = .seconds(5)
-    options.proofLimit = .seconds(5)
+    options.verificationLimit = .seconds(5)
   }
 
   /// A separate store for the file, like that of another program.
@@ -190,7 +190,7 @@ final class Witness: EditObserver {
       "\(step.isUndone ? "undoing" : "step") \(step.number) of \(step.count): \(step.title)"
     case .reloading: "reloading"
     case .reloadingForPings: "reloading for pings"
-    case .proving(let version): "proving \(version)"
+    case .verifying(let version): "proving \(version)"
     case .waitingFor(let node): "waiting for \(node)"
     case .waitingForConfirmation: "waiting for a word"
     case .rollingBack: "rolling back"

@@ -22,7 +22,7 @@ struct Printer: EditObserver {
       print("written")
       if diesWhenWritten { kill(getpid(), SIGKILL) }
     case .reloading: print("reloading")
-    case .proving(let version): print("proving \(version)")
+    case .verifying(let version): print("proving \(version)")
     case .rollingBack(let reasons, _): print("rolling back: \(reasons.joined(separator: "; "))")
     case .willWrite, .settled: break
     default: print("other")

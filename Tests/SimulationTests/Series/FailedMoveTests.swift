@@ -82,7 +82,7 @@ import Testing
     Cluster.run(onPmxcfs: true) { cluster in
       let result = cluster.apply(Self.move()) { _ in
       } on: { event, state in
-        guard case .proving(version: 11) = event else { return }
+        guard case .verifying(version: 11) = event else { return }
         _ = state.start("outage", on: 0) { number in
           while cluster.nodes[0].pmxcfs?.content != cluster.nodes[0].content {
             cluster.world.wait(number, for: .time(cluster.world.now + 50))
@@ -101,7 +101,7 @@ import Testing
     Cluster.run(onPmxcfs: true) { cluster in
       let result = cluster.apply(.operations([SetKey("totem.join", to: "70")])) { _ in
       } on: { event, state in
-        guard case .proving(version: 8) = event else { return }
+        guard case .verifying(version: 8) = event else { return }
         state.nodes[0].pmxcfs?.busyUntil = state.now + .seconds(4)
         _ = state.start("hang", on: 0) { number in
           cluster.world.wait(number, for: .time(cluster.world.now + .seconds(3)))
@@ -124,7 +124,7 @@ import Testing
     Cluster.run(onPmxcfs: onPmxcfs) { cluster in
       let result = cluster.apply(.operations([SetKey("totem.join", to: "70")])) { _ in
       } on: { event, state in
-        guard case .proving(version: 8) = event else { return }
+        guard case .verifying(version: 8) = event else { return }
         state.nodes[0].files.put(Node.file, Self.file(version: 30))
         state.nodes[0].pmxcfs?.files.put(SimulatedPmxcfs.file, Self.file(version: 30))
         state.spreadChange(of: SimulatedPmxcfs.file, from: 0)

@@ -53,7 +53,7 @@ extension SeriesCommands.Report {
     kind =
       switch outcome.ending {
       case .completed: outcome.position == 0 ? .rolledBack : .verified
-      case .unconfirmed: .rolledBack
+      case .rolledBackUnconfirmed: .rolledBack
       default: .uncertain
       }
     let ending =

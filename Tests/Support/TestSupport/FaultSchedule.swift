@@ -31,7 +31,7 @@ public struct FaultSchedule: Sendable, CustomTestStringConvertible {
   public enum Told: Sendable { case nothing, verified, notWritten, rolledBack, uncertain }
 
   /// The content that all nodes have and run in the end, by the increase of its `config_version`.
-  public enum Content: Int, Sendable { case old, new, wayBack }
+  public enum Content: Int, Sendable { case old, new, rollback }
 
   public struct End: Sendable, Hashable {
     public let told: Told
@@ -61,23 +61,23 @@ public struct FaultSchedule: Sendable, CustomTestStringConvertible {
   /// All schedules whose end does not depend on which program is faster.
   public static let all = [
     FaultSchedule(.killedProgram, before: .stage, .nothing, .old),
-    FaultSchedule(.killedProgram, before: .place, .nothing, .wayBack),
+    FaultSchedule(.killedProgram, before: .place, .nothing, .rollback),
     FaultSchedule(.killedProgram, before: .prove, .nothing, .new),
     FaultSchedule(.killedProgram, before: .stand, .nothing, .new),
     FaultSchedule(.killedProgram, before: .close, .nothing, .new),
     FaultSchedule(.interruption, before: .stage, .rolledBack, .old),
     FaultSchedule(.interruption, before: .place, .rolledBack, .old),
-    FaultSchedule(.interruption, before: .prove, .rolledBack, .wayBack),
+    FaultSchedule(.interruption, before: .prove, .rolledBack, .rollback),
     FaultSchedule(.interruption, before: .stand, .verified, .new),
     FaultSchedule(.interruption, before: .close, .verified, .new),
     FaultSchedule(.killedAgent, before: .stage, .notWritten, .old),
-    FaultSchedule(.killedAgent, before: .place, .rolledBack, .wayBack),
-    FaultSchedule(.killedAgent, before: .prove, .rolledBack, .wayBack),
+    FaultSchedule(.killedAgent, before: .place, .rolledBack, .rollback),
+    FaultSchedule(.killedAgent, before: .prove, .rolledBack, .rollback),
     FaultSchedule(.killedAgent, before: .stand, .uncertain, .new),
     FaultSchedule(.killedAgent, before: .close, .verified, .new),
     FaultSchedule(.killedDaemon, before: .stage, .notWritten, .old),
-    FaultSchedule(.killedDaemon, before: .place, .uncertain, .wayBack),
-    FaultSchedule(.killedDaemon, before: .prove, .uncertain, .wayBack),
+    FaultSchedule(.killedDaemon, before: .place, .uncertain, .rollback),
+    FaultSchedule(.killedDaemon, before: .prove, .uncertain, .rollback),
     FaultSchedule(.killedDaemon, before: .close, .verified, .new),
     FaultSchedule(.readOnlyDisk, before: .stage, .notWritten, .old),
     FaultSchedule(.readOnlyDisk, before: .place, .rolledBack, .old),
@@ -85,13 +85,13 @@ public struct FaultSchedule: Sendable, CustomTestStringConvertible {
     FaultSchedule(.readOnlyDisk, before: .stand, .uncertain, .new),
     FaultSchedule(.readOnlyDisk, before: .close, .verified, .new),
     FaultSchedule(.cutCable, before: .stage, .notWritten, .old),
-    FaultSchedule(.cutCable, before: .place, .rolledBack, .wayBack),
-    FaultSchedule(.cutCable, before: .prove, .rolledBack, .wayBack),
-    FaultSchedule(.cutCable, before: .stand, .uncertain, .wayBack),
+    FaultSchedule(.cutCable, before: .place, .rolledBack, .rollback),
+    FaultSchedule(.cutCable, before: .prove, .rolledBack, .rollback),
+    FaultSchedule(.cutCable, before: .stand, .uncertain, .rollback),
     FaultSchedule(.cutCable, before: .close, .verified, .new),
     FaultSchedule(.powerLoss, before: .stage, .notWritten, .old),
-    FaultSchedule(.powerLoss, before: .place, .rolledBack, .wayBack),
-    FaultSchedule(.powerLoss, before: .prove, .rolledBack, .wayBack),
+    FaultSchedule(.powerLoss, before: .place, .rolledBack, .rollback),
+    FaultSchedule(.powerLoss, before: .prove, .rolledBack, .rollback),
     FaultSchedule(.powerLoss, before: .close, .verified, .new),
   ]
 }

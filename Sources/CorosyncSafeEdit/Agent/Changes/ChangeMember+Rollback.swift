@@ -33,7 +33,7 @@ extension ChangeMember {
     rollbackCause = cause
     // The content is written even if the journal can't record that.
     try? staged.held.advance(to: .prepared, note: "rolling back")
-    let warnings = try place(.wayBack)
+    let warnings = try place(.rollback)
     staged.barrier.arrive(as: staged.before.localNode)
     return warnings
   }
@@ -51,11 +51,11 @@ extension ChangeMember {
 
   /// Makes all members load their files; `written` are the nodes known to have the rollback content.
   func reload(_ staged: RecordedChange, written: Set<NodeID>) throws {
-    let deadline = clock.uptime() + staged.options.proofLimit
+    let deadline = clock.uptime() + staged.options.verificationLimit
     try staged.held.advance(to: .reloaded)
     if rollbackCause == .request {
       awaitRollbackFiles(staged, written: written)
-    } else if try staged.barrier.isSignaled(within: staged.options.proofLimit) {
+    } else if try staged.barrier.isSignaled(within: staged.options.verificationLimit) {
       followRollback(staged)
       throw NodeRefusal(Self.rollbackHasBegun)
     }
@@ -66,7 +66,7 @@ extension ChangeMember {
   }
 
   private func awaitRollbackFiles(_ staged: RecordedChange, written: Set<NodeID>) {
-    let limit = max(RollbackBarrier.limit, staged.options.proofLimit)
+    let limit = max(RollbackBarrier.limit, staged.options.verificationLimit)
     _ = clock.poll(every: RollbackBarrier.interval, within: limit) { () -> Bool? in
       followRollback(staged)
       do throws(RuntimeError) {

@@ -12,18 +12,18 @@ extension ChangeMember {
     guard let snapshot = reader.snapshot, let id = EntryID(staging.entry) else {
       throw NodeRefusal("it received an unexpected request")
     }
-    let editor = editor(timeLimit: .seconds(staging.proofSeconds))
+    let editor = editor(timeLimit: .seconds(staging.verificationSeconds))
     let old = editor.configuration(snapshot.bytes)
     let new = editor.configuration(Array(staging.bytes))
     // The rollback has addresses in place of the host names that the sender has pinned.
     let loadable = old.replacingHostNames(with: staging.pinnedNames ?? [:])
     let rollback = Configuration(
-      try Self.rollbackContent(from: new, to: loadable, version: staging.wayBackVersion))
+      try Self.rollbackContent(from: new, to: loadable, version: staging.rollbackVersion))
     let before = try cluster.state(within: LocalDaemonProcess.askLimit)
     if store.isOfProxmox { PmxcfsWait.allowForStall(of: cluster, whileAs: before) }
     let change = Change(
       command: staging.command, oldVersion: old.versionText, newVersion: new.versionText,
-      wayBackVersion: rollback.versionText, user: staging.user, login: staging.login,
+      rollbackVersion: rollback.versionText, user: staging.user, login: staging.login,
       members: staging.members
     ).inJob(staging.job, step: staging.step)
     let lock = try store.lock(waiting: editor.options.lockLimit)
@@ -32,11 +32,11 @@ extension ChangeMember {
     try keep(staging.series, under: lock)
     let perChange = PerChangeOptions(checks: CheckPolicy(sent: staging.forced))
     let held = try store.stage(
-      new.document.bytes, wayBack: rollback.document.bytes, over: snapshot, as: change, id: id,
+      new.document.bytes, rollback: rollback.document.bytes, over: snapshot, as: change, id: id,
       under: lock, allowingHardLinks: perChange.forced.contains(.hardLinks))
     // If the change needs the user's confirmation, its deadline is in the past until the user is
     // asked. So the guards undo a change that the user has not seen.
-    if staging.needsWord { try held.set(deadline: UTCTime(secondsSince1970: 0)) }
+    if staging.needsConfirmation { try held.set(deadline: UTCTime(secondsSince1970: 0)) }
     let runsDevice = old.quorum.device != nil && before.quorum?.device ?? .missing != .missing
     if runsDevice { try store.journal.markDeviceRunning(before: id) }
     let warnings = installGuardUnit()
@@ -106,7 +106,7 @@ extension ChangeMember {
 
   /// Waits until the cluster runs the content of this node's file: the new one, or the rollback.
   func verify(_ staged: RecordedChange, acceptingDeadLinks: Bool) throws -> VerifyLoad.Reply {
-    let isRollback = try store.liveContent(of: staged.held.entry).content == .wayBack
+    let isRollback = try store.liveContent(of: staged.held.entry).content == .rollback
     let (content, former) = isRollback ? (staged.rollback, staged.new) : (staged.new, staged.old)
     let start = clock.uptime()
     // The log is first read after 5 s, when the daemon has logged its errors, and then every 3 s.
@@ -114,7 +114,7 @@ extension ChangeMember {
     // A daemon does not answer while its reload looks up host names.
     let pause = ReloadPause.longestHarmless(
       for: content, on: staged.options.host?.resolver?.localHost?.name)
-    let patience = min(pause, staged.options.proofLimit)
+    let patience = min(pause, staged.options.verificationLimit)
     let current = try cluster.state(within: max(LocalDaemonProcess.askLimit, patience))
     // A rollback need not bring back lost members or dead links, and members may have rejoined.
     let before =
@@ -203,7 +203,7 @@ extension ChangeMember {
     let (content, file) = try store.liveContent(of: staged.held.entry)
     switch content {
     case .new: try staged.held.advance(to: .verified)
-    case .wayBack: try staged.held.advance(to: .rolledBack)
+    case .rollback: try staged.held.advance(to: .rolledBack)
     case .old:
       try staged.held.advance(to: .abandoned, note: "it was cancelled before it was written")
     case nil: try staged.held.advance(to: .abandoned, note: "someone else changed the file")
@@ -271,7 +271,7 @@ extension ChangeMember {
     let rule = GuardRule(entry, file: content, state)
     // pmxcfs can bring the rollback content to a node without a reload. So besides the file,
     // `rule.own`, which is what this node's daemon runs, must be the rollback too.
-    let isRolledBackHere = content == .wayBack && rule.own == .wayBack
+    let isRolledBackHere = content == .rollback && rule.own == .rollback
     guard rule.doesMemberRunRollback, !isRolledBackHere else { return false }
     let lock = try store.lock(waiting: .seconds(5))
     defer { lock.release() }

@@ -106,7 +106,7 @@ final class ChangeMember {
   /// During a change, it is also false once this node has lost its quorum for too long.
   func awaitsRequest(idleLimit: Duration) -> Bool {
     if isLeftToGuard { return false }
-    let limit = staged.map { $0.options.proofLimit + .seconds(15) } ?? idleLimit
+    let limit = staged.map { $0.options.verificationLimit + .seconds(15) } ?? idleLimit
     let deadline = clock.uptime() + limit
     // After a split, the last vote of a quorum device still counts for a while. So the time without
     // quorum is counted from the last moment at which all members were there.
@@ -161,7 +161,7 @@ final class ChangeMember {
   {
     var options = EditOptions()
     options.checks.add(encodedNames: Set(forced))
-    options.proofLimit = timeLimit
+    options.verificationLimit = timeLimit
     return live.editor(options)
   }
 }

@@ -60,7 +60,7 @@ extension NodeOpenChange {
     let isSharedFileDue = content.map { update.isDue(for: $0, of: entry) } ?? true
     let isDecided = action == .commit || action == .end
     self.init(
-      entry: entry.id.description, secondsForWord: seconds,
+      entry: entry.id.description, secondsToConfirm: seconds,
       isGuarded: entry.process.command == ChangeGuard.command, isNew: content == .new,
       isCommitted: entry.stage == .stands, isAtRest: isDecided && !isSharedFileDue,
       process: entry.process.id,

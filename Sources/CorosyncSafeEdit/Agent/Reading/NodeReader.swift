@@ -32,7 +32,7 @@ final class NodeReader {
 
   private func editor() throws(StoreError) -> SafeEditor {
     var options = EditOptions()
-    options.proofLimit = LocalDaemonProcess.askLimit
+    options.verificationLimit = LocalDaemonProcess.askLimit
     return try live().editor(options).reader
   }
 
@@ -68,12 +68,12 @@ final class NodeReader {
     return files
   }
 
-  private func comparison() throws -> NodeSight {
+  private func comparison() throws -> NodeComparison {
     let editor = try editor()
-    guard let running = try editor.runningProof() else { throw NodeRefusal.noDaemon }
-    var sight = NodeSight(running)
-    sight.pmxcfsFault = editor.ownPmxcfsFault()
-    return sight
+    guard let running = try editor.compareWithCluster() else { throw NodeRefusal.noDaemon }
+    var comparison = NodeComparison(running)
+    comparison.pmxcfsFault = editor.ownPmxcfsFault()
+    return comparison
   }
 
   private func runningKeys() throws -> RunningKeys {

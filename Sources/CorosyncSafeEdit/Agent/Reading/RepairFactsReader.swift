@@ -141,7 +141,7 @@ struct RepairFactsReader {
       // A change that nobody has confirmed is bound to be rolled back, unless that is held.
       default: isUnconfirmed(entry) && entry.holdReasons == nil ? .rolledBack : .other
       }
-    let overruled = journal.wasConfirmedByForce(entry.id) ? entry.change.wayBackVersion : nil
+    let overruled = journal.wasConfirmedByForce(entry.id) ? entry.change.rollbackVersion : nil
     return RepairFacts.Change(
       old: Data(old), new: Data(new), result: result, isRepair: entry.isRepair,
       overruledVersion: overruled.flatMap { UInt64($0) })
@@ -155,7 +155,7 @@ struct RepairFactsReader {
     let expectedEnd = entry.deadline ?? entry.id.time
     let isOverdue = expectedEnd.seconds(until: now) >= Self.stallSeconds
     if !isOverdue, try journal.isHeldOrTakenOver(entry, clock: machine.clock) {
-      let isRolledBack = cluster?.loadedVersion.flatMap(entry.content(withVersion:)) == .wayBack
+      let isRolledBack = cluster?.loadedVersion.flatMap(entry.content(withVersion:)) == .rollback
       let isGuarded = entry.process.command == ChangeGuard.command
       return isGuarded && (isRolledBack || entry.holdReasons != nil) ? .awaitsNodes : .inProgress
     }

@@ -307,7 +307,7 @@ extension ChangeOfAllNodes {
     -> [NodeConnection].Answers<VerifyLoad.Reply>
   {
     let expectedVersion = content == .new ? version : rollbackVersion
-    observer.report(.proving(version: expectedVersion))
+    observer.report(.verifying(version: expectedVersion))
     let start = clock.uptime()
     var hasReportedWait = false
     var watch = VerificationWatch(

@@ -39,7 +39,7 @@ struct FilesAfterFailure {
       return Report(node: node, view: answer.reply ?? second?.reply, isLost: answer.reply == nil)
     }
     let state = try? localNode.cluster?.state(within: .seconds(5))
-    let kinds: [RecordedContent] = [.old, .new, .wayBack]
+    let kinds: [RecordedContent] = [.old, .new, .rollback]
     let contents = try? kinds.map { Data(try journal.content($0, of: journal.entry(id))) }
     return FilesAfterFailure(reports: reports, state: state, contents: contents)
   }

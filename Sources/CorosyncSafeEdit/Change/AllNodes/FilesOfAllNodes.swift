@@ -186,12 +186,12 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     let limit = ChangeOfAllNodes.stepLimit
     let pinned = namesPinned(from: edit.live, to: edit.candidate, edit.state)
     let staging = StageChange(
-      entry: id.description, bytes: Data(edit.bytes), wayBackVersion: rollbackVersion,
+      entry: id.description, bytes: Data(edit.bytes), rollbackVersion: rollbackVersion,
       command: request.command, user: request.user, login: request.login,
       forced: perChange.checks.namesForNodes,
-      proofSeconds: Int(options.proofLimit.components.seconds),
+      verificationSeconds: Int(options.verificationLimit.components.seconds),
       starter: edit.state?.localNode.rawValue ?? 0, members: group.map(\.node.rawValue).sorted(),
-      needsWord: perChange.confirmWithin != nil,
+      needsConfirmation: perChange.confirmWithin != nil,
       series: store.backend.distributes ? nil : role.series.map { SeriesRecordMessage($0) },
       job: role.job, step: role.step, pinnedNames: pinned.isEmpty ? nil : pinned)
     let ordered = group.sorted { $0.node < $1.node }

@@ -60,7 +60,7 @@ struct ForcedConfirmation: ReadsLocalNode {
       ]
     }
     let new = configuration(try rethrowing(store.journal.content(.new, of: entry)))
-    let rollback = configuration(try rethrowing(store.journal.content(.wayBack, of: entry)))
+    let rollback = configuration(try rethrowing(store.journal.content(.rollback, of: entry)))
     let mayHaveRival = [new, rollback].contains { $0.canBeQuorate(without: state, running: new) }
     guard mayHaveRival else { return [] }
     let offline = try offlineNodes()

@@ -39,7 +39,7 @@ struct OpenChangeWait: ReadsLocalNode {
   /// this node has to end it alone.
   func needsRecovery(afterWaitingFor entry: JournalEntry) throws(SafeEditError) -> Bool {
     if let seconds = entry.secondsToConfirm(at: clock.now()), seconds > 0 {
-      throw .awaitsWord(entry.id.description, secondsLeft: seconds)
+      throw .awaitsConfirmation(entry.id.description, secondsLeft: seconds)
     }
     try refuseBeforeSettling()
     // All nodes complete this change together once they are connected.
@@ -160,10 +160,10 @@ struct OpenChangeWait: ReadsLocalNode {
   private func refuseIfAwaitingConfirmation(
     _ open: NodeOpenChange, _ views: [NodeFileAndOpenChanges]
   ) throws(SafeEditError) {
-    guard let seconds = open.secondsForWord, seconds > 0 else { return }
+    guard let seconds = open.secondsToConfirm, seconds > 0 else { return }
     // A node that has missed a rollback goes on waiting until it sees the other nodes.
     let isRolledBack = views.compactMap(\.open).contains { !$0.hasNewContent }
-    if !isRolledBack { throw .awaitsWord(open.entry, secondsLeft: seconds) }
+    if !isRolledBack { throw .awaitsConfirmation(open.entry, secondsLeft: seconds) }
   }
 
   /// Tells guards with nothing left to do that all nodes know the result, so that they end.

@@ -35,7 +35,7 @@ struct OtherMemberReader: ReadsLocalNode {
   func states(
     seesCluster: Bool = true
   ) throws(SafeEditError) -> (nodes: [OtherNode], missing: [UnreachableNode]) {
-    // The members of Proxmox VE are checked elsewhere, by `FileToClusterComparison.copyFaults`.
+    // The members of Proxmox VE are checked elsewhere, by `ClusterComparer.copyFaults`.
     if seesCluster, store.backend.distributes { return ([], []) }
     let state = try clusterState()
     guard let (group, missing) = try connect(in: state, besides: state?.localNode) else {
@@ -54,14 +54,15 @@ struct OtherMemberReader: ReadsLocalNode {
           UnreachableNode(label: node.label, reason: reason, advice: nil, isReached: true))
       }
       guard let state = answer.reply, let view = state.files.value else { continue }
-      var sight = state.comparison.value
+      var comparison = state.comparison.value
       if let host = localNode.host, view.keyFile != host.keyDigest(of: own) {
-        sight?.messages.append(KeyFileComparer.otherKey)
+        comparison?.messages.append(KeyFileComparer.otherKey)
       }
       nodes.append(
         OtherNode(
           id: node.node, label: node.label, file: Array(view.file),
-          addresses: view.addresses.compactMap { IPAddress($0) }, sight: sight, series: view.series,
+          addresses: view.addresses.compactMap { IPAddress($0) }, comparison: comparison,
+          series: view.series,
           hasOpenChange: view.open != nil, assignedAddresses: view.assignedAddresses))
     }
     return (nodes, missing + unusable)

@@ -16,7 +16,7 @@ package struct OtherNode: Sendable {
   package let addresses: [IPAddress]
 
   /// The state of the cluster as the node sees it; nil if it was not asked or did not answer.
-  package let sight: NodeSight?
+  package let comparison: NodeComparison?
 
   /// The node's unfinished series of changes; nil if it has none.
   let series: ReportedOpenSeries?

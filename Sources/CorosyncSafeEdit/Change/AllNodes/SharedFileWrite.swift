@@ -43,7 +43,7 @@ struct SharedFileWrite {
     var last: Failure?
     _ = store.clock.poll(every: .milliseconds(500), within: Self.timeToNoticeQuorum) {
       () -> Bool? in
-      last = failure(ofWriting: .wayBack)
+      last = failure(ofWriting: .rollback)
       if case .notQuorate = last { return nil }
       return true
     }

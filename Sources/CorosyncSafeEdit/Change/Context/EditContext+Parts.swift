@@ -26,7 +26,7 @@ extension EditContext {
   var openChangeWait: OpenChangeWait {
     OpenChangeWait(
       localNode: localNode, members: members, observer: observer,
-      limit: options.lockLimit + options.proofLimit,
+      limit: options.lockLimit + options.verificationLimit,
       excusesOfflineNodes: perChange.checks.forcedByCaller.contains(.members),
       acceptsDifferentFiles: options.unifiesFiles || plansFromRunningFile,
       isDryRun: options.isDryRun, refuseBeforeSettling: refuseBeforeSettling)
@@ -38,12 +38,12 @@ extension EditContext {
       isDryRun: options.isDryRun)
   }
 
-  var clusterComparison: FileToClusterComparison {
-    FileToClusterComparison(localNode: localNode, copies: copies(), keys: keyFiles)
+  var clusterComparer: ClusterComparer {
+    ClusterComparer(localNode: localNode, copies: copies(), keys: keyFiles)
   }
 
   var rollbackSettlingWait: RollbackSettlingWait {
-    RollbackSettlingWait(localNode: localNode, comparison: clusterComparison, members: members)
+    RollbackSettlingWait(localNode: localNode, comparer: clusterComparer, members: members)
   }
 
   var restartForecast: RestartForecast { RestartForecast(localNode: localNode, members: members) }

@@ -36,7 +36,7 @@ final class LocalNode: Sendable {
     release = options.release
     setup = options.nodeSetup
     host = options.host
-    timeLimit = options.proofLimit
+    timeLimit = options.verificationLimit
   }
 }
 

@@ -115,8 +115,8 @@ extension ChangeGuard {
     /// True if this node's daemon has loaded the rollback content.
     var runsRollback: Bool {
       switch self {
-      case .finalOnAllNodes(let file): file == .wayBack
-      case .waitingForNodes(let rule, _), .settled(let rule): rule.own == .wayBack
+      case .finalOnAllNodes(let file): file == .rollback
+      case .waitingForNodes(let rule, _), .settled(let rule): rule.own == .rollback
       default: false
       }
     }
@@ -171,7 +171,7 @@ extension ChangeGuard {
   ///
   /// It may have written the rollback content since the sender looked, and must load that first.
   private func stateOnDismissal(with file: RecordedContent) -> State {
-    guard file == .wayBack else { return .finalOnAllNodes(file) }
+    guard file == .rollback else { return .finalOnAllNodes(file) }
     let node = observe(file)
     guard node.rule?.action == .reload, let cluster = node.cluster else {
       return .finalOnAllNodes(file)
@@ -183,8 +183,8 @@ extension ChangeGuard {
     guard let state = try? cluster.state(within: .seconds(5)) else {
       return Observation(file: file, cluster: nil, rule: nil)
     }
-    if file == .wayBack { barrier.arrive(as: state.localNode) }
-    let isSignaled = file != .wayBack && barrier.isSignaled
+    if file == .rollback { barrier.arrive(as: state.localNode) }
+    let isSignaled = file != .rollback && barrier.isSignaled
     return Observation(
       file: file, cluster: state,
       rule: GuardRule(entry, file: file, state, isRollbackSignaled: isSignaled))
@@ -307,7 +307,7 @@ extension ChangeGuard {
     let hasLostQuorum = state.quorum?.isQuorate == false
     if rule.waitsOnlyForOfflineNodes, !hasLostQuorum { _ = updateSharedFile(to: rule.file) }
     wait.roundsWithLaggingMember = rule.isAheadOfMembers ? wait.roundsWithLaggingMember + 1 : 0
-    let hasRolledBackAlone = rule.own == .wayBack && !rule.isWhole
+    let hasRolledBackAlone = rule.own == .rollback && !rule.isWhole
     if wait.isInquiryDue || hasRolledBackAlone && inquiry.isDueAfterRollback(in: state) {
       if let result = catchUp(rule, in: state) { return result }
     }
@@ -386,7 +386,7 @@ extension ChangeGuard {
   private func end(_ content: RecordedContent) -> Recovery.Result {
     switch content {
     case .new: close(.verified, nil, .verified)
-    case .wayBack:
+    case .rollback:
       close(
         .rolledBack, "rolled back on all nodes",
         .rolledBack(reasons: [Self.reasonForRollback(of: entry)]))

@@ -41,7 +41,7 @@ package struct GuardRule: Sendable, Hashable {
   package let record: RecordedStage
 
   /// The content that this node's file has: the old one, the new one, or that of the rollback
-  /// (`wayBack`).
+  /// (`rollback`).
   package let file: RecordedContent
 
   /// The content that this node's daemon runs; nil if it is none of the change's contents.
@@ -61,8 +61,8 @@ package struct GuardRule: Sendable, Hashable {
 
   /// The next thing for this node to do.
   package var action: Action {
-    let hasWrittenRollback = file == .wayBack
-    let runsRollback = own == .wayBack
+    let hasWrittenRollback = file == .rollback
+    let runsRollback = own == .rollback
     if hasWrittenRollback, !runsRollback { return .reload }
     if !hasWrittenRollback, mustRollBack { return .rollBack }
     guard allRun(file) else { return .wait }
@@ -72,7 +72,7 @@ package struct GuardRule: Sendable, Hashable {
 
   /// True if a member has written or runs the rollback content, so that all nodes roll back.
   package var hasRollbackBegun: Bool {
-    file == .wayBack || isRollbackSignaled || doesMemberRunRollback
+    file == .rollback || isRollbackSignaled || doesMemberRunRollback
   }
 
   /// True if the rollback would be this node's own decision, and all members run the new content.
@@ -84,10 +84,10 @@ package struct GuardRule: Sendable, Hashable {
   }
 
   /// True if a member runs the rollback content.
-  var doesMemberRunRollback: Bool { runs(.wayBack) }
+  var doesMemberRunRollback: Bool { runs(.rollback) }
 
   /// True if this node runs the rollback content, and a member still runs the old or the new one.
-  var isAheadOfMembers: Bool { own == .wayBack && (runs(.old) || runs(.new)) }
+  var isAheadOfMembers: Bool { own == .rollback && (runs(.old) || runs(.new)) }
 
   /// True if the members agree on the file, and only nodes that are offline keep the change open.
   var waitsOnlyForOfflineNodes: Bool { action == .wait && members.allSatisfy { $0 == file } }
@@ -164,7 +164,7 @@ extension JournalEntry {
   /// Returns the content of a change of all nodes that has a `config_version`; nil if none has it.
   func content(withVersion version: UInt64) -> RecordedContent? {
     let text = String(version)
-    if text == change.wayBackVersion { return .wayBack }
+    if text == change.rollbackVersion { return .rollback }
     if text == change.newVersion { return .new }
     // corosync reports version 0 for a file without a `config_version`.
     let oldVersion = change.oldVersion ?? "0"
@@ -173,7 +173,7 @@ extension JournalEntry {
 
   /// True if a member runs a later change, which was made while this node was offline.
   func isSuperseded(in state: ClusterState) -> Bool {
-    guard let highest = change.wayBackVersion.flatMap({ UInt64($0) }) else { return false }
+    guard let highest = change.rollbackVersion.flatMap({ UInt64($0) }) else { return false }
     return state.joined.compactMap(\.configVersion).contains { $0 > highest }
   }
 }

@@ -89,7 +89,7 @@ final class MissedDecisionInquiry: ReadsLocalNode {
   {
     guard let reach else { return nil }
     let new = configuration(try store.journal.content(.new, of: entry))
-    let rollback = try store.journal.content(.wayBack, of: entry)
+    let rollback = try store.journal.content(.rollback, of: entry)
     // A member asks only members, since it must not keep them waiting for a node that is off.
     let others = state.isCutOff ? entry.nodes : entry.nodes.intersection(state.joinedIDs)
     let reached = reach.connect(
@@ -103,7 +103,7 @@ final class MissedDecisionInquiry: ReadsLocalNode {
     if views.contains(where: { $0.file.elementsEqual(rollback) }) { return .rolledBack }
     let open = views.compactMap(\.open).filter { $0.entry == id }
     if entry.stage == .confirmed, open.contains(where: \.isCommitted) { return .committed }
-    let secondsLeft = open.compactMap(\.secondsForWord)
+    let secondsLeft = open.compactMap(\.secondsToConfirm)
     guard let seconds = secondsLeft.max(), seconds > 0 else { return nil }
     return .waiting(seconds: seconds)
   }

@@ -21,8 +21,8 @@ struct MissedRollback: ReadsLocalNode {
 
   /// True if corosync has logged that a member runs the rollback content, or if ssh finds it there.
   func isEvident(after mismatch: VersionMismatch?) -> Bool {
-    if let mismatch, entry.content(withVersion: mismatch.highest) == .wayBack { return true }
-    guard let reach, let rollback = try? store.journal.content(.wayBack, of: entry) else {
+    if let mismatch, entry.content(withVersion: mismatch.highest) == .rollback { return true }
+    guard let reach, let rollback = try? store.journal.content(.rollback, of: entry) else {
       return false
     }
     let own = Set(machine.addresses.map { "\($0)" })
@@ -51,6 +51,6 @@ extension ConfigurationStore {
     let file = try ownCopy()
     let lock = try file.lock(waiting: limit)
     defer { lock.release() }
-    _ = try file.place(.wayBack, of: held, under: lock)
+    _ = try file.place(.rollback, of: held, under: lock)
   }
 }

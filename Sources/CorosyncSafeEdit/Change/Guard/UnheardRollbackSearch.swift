@@ -38,7 +38,7 @@ struct UnheardRollbackSearch: ReadsLocalNode {
 
   private func search(_ entry: JournalEntry, _ state: ClusterState) throws(StoreError) -> Bool {
     let new = configuration(try store.journal.content(.new, of: entry))
-    let rollback = try store.journal.content(.wayBack, of: entry)
+    let rollback = try store.journal.content(.rollback, of: entry)
     guard new.encryptsDifferently(than: configuration(rollback)), let reach else {
       return false
     }

@@ -16,7 +16,7 @@ extension ConfigurationStore {
       // A node that was offline when a verified change was closed may still roll it back.
       let mayHaveRollback =
         entry.stage != .verified || journal.wasClosedWithoutOfflineNodes(entry.id)
-      guard mayHaveRollback, let text = entry.change.wayBackVersion, let version = UInt64(text)
+      guard mayHaveRollback, let text = entry.change.rollbackVersion, let version = UInt64(text)
       else { continue }
       highest = max(highest, version)
     }

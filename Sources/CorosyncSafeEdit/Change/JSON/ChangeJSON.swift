@@ -131,7 +131,7 @@ extension SeriesOutcome: Encodable {
     switch ending {
     case .stopped(let error): error.objections.isEmpty ? [error.problem] : error.objections
     case .failed(let step): step.reasons
-    case .completed, .unconfirmed, .dryRun, .dropped, .paused, .overtaken: []
+    case .completed, .rolledBackUnconfirmed, .dryRun, .dropped, .paused, .overtaken: []
     }
   }
 
@@ -145,7 +145,7 @@ extension SeriesOutcome: Encodable {
     switch ending {
     // A series that has run to its end with no step in the file was run backwards.
     case .completed: position == 0 ? "undone" : "completed"
-    case .unconfirmed: "rolled-back"
+    case .rolledBackUnconfirmed: "rolled-back"
     case .dryRun: "dry-run"
     case .dropped: "dropped"
     case .paused: "paused"

@@ -179,7 +179,7 @@ struct ContentLoader: ReadsLocalNode {
     _ configuration: Configuration, over former: Configuration, before: ClusterState?,
     whenSeen: (ClusterState) -> String?
   ) throws(RuntimeError) -> ContentLoadResult {
-    observer.report(.proving(version: configuration.version))
+    observer.report(.verifying(version: configuration.version))
     let wait = try waitUntilRunning(configuration, over: former, before: before, whenSeen: whenSeen)
     return result(of: wait, for: configuration, before: before)
   }

@@ -51,7 +51,7 @@ public indirect enum EditEvent: Sendable {
   /// A step has failed, and is rolled back; this comes in place of ``stepEnded(_:succeeded:)``.
   case stepRolledBack(SeriesStep)
   /// The program waits until every member runs this `config_version`.
-  case proving(version: UInt64)
+  case verifying(version: UInt64)
   /// A verification waits for something new, as one clause; see ``EditObserver/showsWaits``.
   case stillWaiting(String)
   /// The change is still waiting for the node with this name.

@@ -76,7 +76,7 @@ struct OneFile: FilesToChange, UsesEditContext {
         allowingHardLinks: perChange.forced.contains(.hardLinks), keepingBackup: !replacesBackup)
       return ChangeOfOneFile(
         context: context, edit: edit, held: written.entry,
-        warnings: written.doubts.map(\.description))
+        warnings: written.warnings.map(\.description))
     } catch {
       guard case .changedMeanwhile(let now) = error else { throw .store(error) }
       // A candidate was made from the old file, and would overwrite the other program's change. Any

@@ -216,7 +216,7 @@ struct OneFileRollback: UsesEditContext {
     let undo: HeldEntry
     do throws(StoreError) {
       let written = try replace(contents.new, by: content, undoing: failedChange)
-      warnings += written.doubts.map(\.description)
+      warnings += written.warnings.map(\.description)
       undo = written.entry
     } catch {
       return Outcome(

@@ -41,7 +41,7 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
   /// The node with this name refused a request before any file was changed.
   case nodeRefused(String, reason: String)
   /// The change of all nodes with this entry waits for the user's confirmation.
-  case awaitsWord(String, secondsLeft: Int)
+  case awaitsConfirmation(String, secondsLeft: Int)
   /// The user did not agree to the change.
   case declined(PreparedEdit)
   /// The user did not agree to a job, or to the end of unfinished work; the text says to which.
@@ -103,7 +103,7 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
     case .differentFiles(let files):
       "\(list(files.map { escaped($0.label) })) have a different file from this node"
     case .nodeRefused(let node, let reason): "\(escaped(node)): \(reason)"
-    case .awaitsWord(let entry, let seconds):
+    case .awaitsConfirmation(let entry, let seconds):
       "change \(entry) is waiting for confirmation (\(seconds) s left)"
     case .declined: "the change was declined"
     case .workDeclined(let reason), .interrupted(let reason): reason

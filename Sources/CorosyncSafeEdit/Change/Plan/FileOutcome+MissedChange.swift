@@ -44,7 +44,7 @@ extension FileOutcome {
     case .series(let outcome):
       switch outcome.ending {
       case .completed: guard outcome.position == 0 else { return nil }
-      case .unconfirmed: break
+      case .rolledBackUnconfirmed: break
       default: guard outcome.wasDiscarded else { return nil }
       }
       let contents = outcome.series.contents

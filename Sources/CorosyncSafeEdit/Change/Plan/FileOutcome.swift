@@ -16,7 +16,7 @@ public indirect enum FileOutcome: Sendable {
     case .series(let outcome):
       switch outcome.ending {
       case .completed, .dryRun: true
-      case .unconfirmed, .paused, .dropped, .stopped, .failed, .overtaken: false
+      case .rolledBackUnconfirmed, .paused, .dropped, .stopped, .failed, .overtaken: false
       }
     }
   }

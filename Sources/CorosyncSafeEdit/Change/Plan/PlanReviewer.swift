@@ -74,7 +74,7 @@ struct PlanReviewer: UsesEditContext {
     guard plan.changesFile else { return ShownPlan() }
     var change = ReviewedChange(plan.edit, besides: request.work, context)
     change.restartsCorosync = methods.contains(.restart)
-    change.isWayBack = isWayBack
+    change.isRestoring = isRestoring
     // The nodes of a machine's first file are not added to a cluster, nor is the example's removed.
     let isFirstFile = plan.edit.isForNextStart && plan.edit.live.isExample
     let review = isFirstFile ? DeviceReview(change).review : ChangeReview(of: change)
@@ -105,7 +105,7 @@ struct PlanReviewer: UsesEditContext {
   private var isLoaded: Bool { cluster != nil && !role.isPreview }
 
   /// True if the request brings back a content that the cluster has or had.
-  private var isWayBack: Bool { request.waivedChecks.isSuperset(of: CheckName.preventive) }
+  private var isRestoring: Bool { request.waivedChecks.isSuperset(of: CheckName.preventive) }
 
   /// True if a plan brings the nodes together, or only loads what the file has already.
   private func onlyCatchesUp(_ plan: ChangePlan) -> Bool {
@@ -113,7 +113,7 @@ struct PlanReviewer: UsesEditContext {
   }
 
   /// True if the checks that prevent a mistake apply to a plan.
-  private func isNewChange(_ plan: ChangePlan) -> Bool { !isWayBack && !onlyCatchesUp(plan) }
+  private func isNewChange(_ plan: ChangePlan) -> Bool { !isRestoring && !onlyCatchesUp(plan) }
 
   /// Throws if the pmxcfs of a Proxmox VE member is in no state for a change; returns warnings.
   private func checkMembers(for plan: ChangePlan) throws(SafeEditError) -> [String] {

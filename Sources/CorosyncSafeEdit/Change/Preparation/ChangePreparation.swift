@@ -115,8 +115,8 @@ struct ChangePreparation: UsesEditContext {
   func waitForOtherNode(_ live: Configuration) {
     guard store.backend.distributes, let cluster else { return }
     let version = live.configVersion ?? 0
-    observer.report(.proving(version: version))
-    _ = try? cluster.wait(within: min(options.proofLimit, .seconds(10))) { state in
+    observer.report(.verifying(version: version))
+    _ = try? cluster.wait(within: min(options.verificationLimit, .seconds(10))) { state in
       state.joined.allSatisfy { $0.configVersion == version }
     }
   }

@@ -137,7 +137,7 @@ struct ChangeRecovery: UsesEditContext {
     }
     guard let cluster else { return try followRollback(held) }
     return context.changeGuard(of: held, cluster: cluster)
-      .run(within: options.proofLimit)
+      .run(within: options.verificationLimit)
   }
 
   /// Gives a node whose corosync is stopped the rollback content, if the other nodes have it.

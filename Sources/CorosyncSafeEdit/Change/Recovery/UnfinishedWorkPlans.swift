@@ -37,7 +37,7 @@ extension ReadsLocalNode {
       let old = try? store.journal.oldBytes(of: entry.id)
     {
       plan = reloadPlan(from: new, to: old, in: stateNow())
-      plan.configVersion = entry.change.wayBackVersion.flatMap { UInt64($0) }
+      plan.configVersion = entry.change.rollbackVersion.flatMap { UInt64($0) }
     }
     let command = step?.purpose ?? entry.change.command
     let name = store.name(ofChange: entry.id)

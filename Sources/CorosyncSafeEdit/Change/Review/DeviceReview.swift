@@ -108,7 +108,7 @@ extension DeviceReview {
       return "the device can lose its vote, at the latest when corosync-qdevice restarts"
     }
     let needsVote =
-      change.isWayBack
+      change.isRestoring
       ? QuorumSettings(change.old).twoNode : QuorumSettings(change.new).needsDeviceToSurviveFailure
     return needsVote ? "until the device votes, the failure of one node costs quorum" : nil
   }

@@ -25,7 +25,7 @@ struct ReviewedChange: ReadsLocalNode {
   var restartsCorosync = false
 
   /// True if the new file is one that the cluster has run before.
-  var isWayBack = false
+  var isRestoring = false
 
   init(from old: Configuration, to new: Configuration, on localNode: LocalNode) {
     self.localNode = localNode

@@ -84,7 +84,7 @@ final class RollbackBarrier {
     if hasArrived { awaited.remove(state.localNode) }
     // A node that runs the rollback content has read it from its file, and may have no guard left.
     for member in state.joined
-    where member.configVersion.flatMap(change.content(withVersion:)) == .wayBack {
+    where member.configVersion.flatMap(change.content(withVersion:)) == .rollback {
       awaited.remove(member.id)
     }
     if awaited.isEmpty { return true }

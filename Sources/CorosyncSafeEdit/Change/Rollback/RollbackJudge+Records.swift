@@ -7,7 +7,7 @@ extension ReadsLocalNode {
   ///
   /// If it is a step that waits for `confirm`, the earlier steps of its series are rolled back too.
   func rollbackJudge(of entry: JournalEntry) throws(StoreError) -> RollbackJudge {
-    var contents = [try store.journal.content(.wayBack, of: entry)]
+    var contents = [try store.journal.content(.rollback, of: entry)]
     if entry.hasWaitedForConfirmation, let step = entry.change.seriesStep, !step.isUndone {
       let open = try store.journal.openSeries(of: store.file.realPath)
       if let series = open.first(where: { $0.plan.purpose == step.purpose }) {

@@ -37,6 +37,6 @@ extension JournalEntry {
   /// True if this entry only gave one node a content of a change of all nodes, as `sync` does.
   fileprivate func fetchesResult(of other: JournalEntry) -> Bool {
     !isOfAllNodes && other.isOfAllNodes
-      && [other.change.newVersion, other.change.wayBackVersion].contains(change.newVersion)
+      && [other.change.newVersion, other.change.rollbackVersion].contains(change.newVersion)
   }
 }

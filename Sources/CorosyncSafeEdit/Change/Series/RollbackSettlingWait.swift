@@ -9,7 +9,7 @@ struct RollbackSettlingWait: ReadsLocalNode {
   private static let interval = Duration.milliseconds(500)
 
   let localNode: LocalNode
-  let comparison: FileToClusterComparison
+  let comparer: ClusterComparer
   let members: OtherMemberReader
 
   /// Waits, and calls `whenSeen` with each state of the cluster that it sees.
@@ -23,7 +23,7 @@ struct RollbackSettlingWait: ReadsLocalNode {
   private func awaitThisNode(_ whenSeen: (ClusterState) -> Void) {
     let start = clock.uptime()
     while clock.uptime() - start < localNode.timeLimit {
-      if let running = try? comparison.compare() {
+      if let running = try? comparer.compare() {
         whenSeen(running.state)
         if running.messages.isEmpty { return }
         // No wait ends a pending restart.

@@ -11,7 +11,7 @@ public struct SeriesOutcome: Sendable {
     /// Everything was checked, and nothing was written.
     case dryRun
     /// The user did not confirm the series in time, and all steps were rolled back.
-    case unconfirmed
+    case rolledBackUnconfirmed
     /// The user stopped the series between two steps.
     case paused
     /// The record of the series was closed, and the file stays as it is.

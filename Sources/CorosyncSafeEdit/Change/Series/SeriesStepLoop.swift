@@ -174,7 +174,7 @@ struct SeriesStepLoop: UsesEditContext {
     outcome.wasInterrupted = observer.interruption != nil && outcome.position == 0
     outcome.warnings += losses.warnings(at: try? clusterState(), in: lastStep.edit.live)
     switch outcome.ending {
-    case .completed: outcome.ending = .unconfirmed
+    case .completed: outcome.ending = .rolledBackUnconfirmed
     case .overtaken: outcome.warnings.append(Self.rollbackIsCancelled)
     default: break
     }
@@ -198,7 +198,7 @@ extension SeriesOutcome.Ending {
     switch self {
     case .paused, .stopped, .overtaken: true
     case .failed(let step): if case .rolledBack = step.result { true } else { false }
-    case .completed, .dryRun, .unconfirmed, .dropped: false
+    case .completed, .dryRun, .rolledBackUnconfirmed, .dropped: false
     }
   }
 }

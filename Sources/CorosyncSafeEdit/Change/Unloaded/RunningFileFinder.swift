@@ -190,7 +190,7 @@ extension RunningFileFinder {
   /// Returns the usable contents in the journal, newest first, and the backup beside the file.
   private func storedFiles() -> [Configuration] {
     let recorded = entries.flatMap { entry in
-      [RecordedContent.new, .wayBack, .old].map { try? store.journal.content($0, of: entry) }
+      [RecordedContent.new, .rollback, .old].map { try? store.journal.content($0, of: entry) }
     }
     let backup = store.journal.directory.fileSystem.backup(of: store.file.realPath)
     return (recorded + [backup]).compactMap(\.self).uniqued().map(configuration).filter(\.isUsable)

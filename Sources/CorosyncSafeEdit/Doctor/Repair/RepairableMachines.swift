@@ -36,7 +36,7 @@ struct RepairableMachines {
       } else if !canRun(on: machine) {
         let isNode = machine.state.fileFault == nil && machine.node(in: file) != nil
         if isNode { waiting.append(machine) }
-      } else if let cause = obstacle(on: machine) ?? doubt(about: machine) {
+      } else if let cause = obstacle(on: machine) ?? uncertainty(about: machine) {
         obstacles[machine.label] = cause
       } else {
         able.append(machine)
@@ -122,7 +122,7 @@ struct RepairableMachines {
 
   /// Returns the reason to leave a machine's nodelist, votes and key alone: the ``possibleCluster``
   /// may be running with them.
-  private func doubt(about machine: SurveyedMachine) -> Cause? {
+  private func uncertainty(about machine: SurveyedMachine) -> Cause? {
     guard !possibleCluster.isEmpty else { return nil }
     let hasOtherKey = machine.key(for: file).map { $0.checksum != key?.checksum } ?? false
     let hasOtherNodes =

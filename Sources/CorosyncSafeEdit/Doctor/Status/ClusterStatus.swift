@@ -112,7 +112,7 @@ package struct ClusterStatus {
   private mutating func askOtherNodes(by editor: SafeEditor) throws(SafeEditError) -> [String] {
     let (others, missing) = try editor.otherNodes()
     // `two_node` counts only if every member runs with it.
-    if others.contains(where: { $0.sight?.cluster.quorum?.hasTwoNode == false }) {
+    if others.contains(where: { $0.comparison?.cluster.quorum?.hasTwoNode == false }) {
       cluster.runningVotes?.disregardTwoNode()
     }
     let file = try rethrowing(editor.store.read()).bytes
@@ -122,7 +122,7 @@ package struct ClusterStatus {
       guard let index = others.firstIndex(where: { $0.label == label }) else { continue }
       nodes?[index].messages.append(change.message(on: label))
     }
-    return others.filter { $0.sight?.needsRestart == true }.map(\.label)
+    return others.filter { $0.comparison?.needsRestart == true }.map(\.label)
   }
 
   /// Asks the other members which keys wait for their restart, and notes those that don't tell.
@@ -276,10 +276,10 @@ extension ClusterStatus {
     init(_ node: OtherNode, besides file: [UInt8]) {
       name = node.label
       hasSameFile = node.file == file
-      configVersion = node.sight?.cluster.loadedVersion
-      quorate = node.sight?.cluster.quorum?.isQuorate
-      members = node.sight?.cluster.joined.map(\.id.rawValue)
-      messages = node.sight?.messages ?? ["its corosync does not respond"]
+      configVersion = node.comparison?.cluster.loadedVersion
+      quorate = node.comparison?.cluster.quorum?.isQuorate
+      members = node.comparison?.cluster.joined.map(\.id.rawValue)
+      messages = node.comparison?.messages ?? ["its corosync does not respond"]
     }
 
     init(_ node: UnreachableNode) {

@@ -47,7 +47,7 @@ struct LinksBetweenOthers {
 extension SafeEditor {
   /// Completes the links of a report; on Proxmox VE, no member has verified its own.
   func linksBetweenOthers(in report: VerifyReport) -> LinksBetweenOthers {
-    let answered = Set(report.others.filter { $0.sight != nil }.map(\.id))
+    let answered = Set(report.others.filter { $0.comparison != nil }.map(\.id))
     let unreachable = Set(report.notAsked.map(\.label))
     let running = report.running
     return LinksBetweenOthers(in: running.configuration, running.state, answered: answered) {

@@ -4,7 +4,7 @@ package import CorosyncStore
 /// A rollback that the guards make on the user's request, as this node has seen it.
 package struct ObservedRollback: Sendable {
   /// The cluster that runs the rollback content; nil unless all members were seen to run it.
-  package var verified: RunningProof?
+  package var verified: ClusterComparison?
 
   /// The members and the quorum that the rollback has cost, one clause each.
   package var warnings: [String] = []
@@ -25,13 +25,13 @@ extension SafeEditor {
     -> ObservedRollback
   {
     guard entry.change.seriesStep == nil else { return ObservedRollback() }
-    let version = entry.change.wayBackVersion.flatMap { UInt64($0) }
+    let version = entry.change.rollbackVersion.flatMap { UInt64($0) }
     var losses = LossWatch(since: before)
-    var latest: RunningProof?
+    var latest: ClusterComparison?
     /// Returns this node's view if its daemon has loaded the rollback content; it needs no ssh.
-    func look() -> RunningProof? {
+    func look() -> ClusterComparison? {
       // A failed read is repeated, like a failed check.
-      guard let local = try? runningProof() else { return nil }
+      guard let local = try? compareWithCluster() else { return nil }
       latest = local
       losses.note(local.state)
       return local.state.loadedVersion == version ? local : nil
@@ -43,7 +43,8 @@ extension SafeEditor {
         look().flatMap { $0.away.isEmpty ? $0 : nil }
       }
     }
-    let verified = clock.poll(every: interval, within: Self.timeToSettle) { () -> RunningProof? in
+    let verified = clock.poll(every: interval, within: Self.timeToSettle) {
+      () -> ClusterComparison? in
       guard let local = look(), local.isNoWorse(than: before),
         let report = try? verifyCorosync(explainsAbsences: false),
         report.running.isNoWorse(than: before)
@@ -63,7 +64,7 @@ extension SafeEditor {
   }
 }
 
-extension RunningProof {
+extension ClusterComparison {
   /// True if the members run the file, and only the nodes and the quorum are missing that were
   /// missing `before`; a rollback does not wait for those.
   fileprivate func isNoWorse(than before: ClusterState?) -> Bool {

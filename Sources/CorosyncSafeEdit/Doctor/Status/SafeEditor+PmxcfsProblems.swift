@@ -5,14 +5,15 @@ import SystemPackage
 /// The members of corosync whose pmxcfs is not in the cluster, for ``SafeEditor/verify()``.
 extension SafeEditor {
   /// Returns the problems of this node, of the nodes that it sees in pmxcfs, and of the `others`.
-  func pmxcfsProblems(in running: RunningProof, others: [OtherNode]) -> [VerifyReport.Problem] {
+  func pmxcfsProblems(in running: ClusterComparison, others: [OtherNode]) -> [VerifyReport.Problem]
+  {
     func problem(_ fault: String, on label: String?) -> VerifyReport.Problem {
       let description = label.map { "\(escaped($0)): \(fault)" } ?? fault
       return .init(kind: .pmxcfs, node: label, description: description)
     }
     // Nodes with files of their own have reported on themselves.
     let reported = others.compactMap { other in
-      other.sight?.pmxcfsFault.map { problem(escaped($0), on: other.label) }
+      other.comparison?.pmxcfsFault.map { problem(escaped($0), on: other.label) }
     }
     // A pmxcfs outside the cluster knows nothing about the other nodes.
     if let own = ownPmxcfsFault() { return [problem(own, on: nil)] + reported }

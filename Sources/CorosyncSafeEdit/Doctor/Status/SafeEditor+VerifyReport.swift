@@ -34,7 +34,7 @@ extension SafeEditor {
   }
 
   /// Returns a problem for each node with an open change on which no program is working.
-  private func unattendedChanges(in running: RunningProof) throws(SafeEditError)
+  private func unattendedChanges(in running: ClusterComparison) throws(SafeEditError)
     -> [VerifyReport.Problem]
   {
     if let own = try unattendedChange() {
@@ -53,7 +53,9 @@ extension SafeEditor {
   /// Without `explainsAbsences`, no time is spent on the machines of offline nodes.
   func verifyCorosync(explainsAbsences: Bool = true) throws -> VerifyReport {
     typealias Problem = VerifyReport.Problem
-    guard let running = try runningProof() else { throw NoClusterError(joinCheck: try joinCheck()) }
+    guard let running = try compareWithCluster() else {
+      throw NoClusterError(joinCheck: try joinCheck())
+    }
     let copies = copyFaults(in: running)
     let (others, missing) = try otherNodes()
     let file = try rethrowing(store.read()).bytes
@@ -103,7 +105,7 @@ extension SafeEditor {
       problems.append(VerifyReport.Problem(kind: kind, node: other.label, description: description))
     }
     if other.file != file { add(.otherFile, " has a different corosync.conf from this node") }
-    let messages = other.sight?.messages ?? ["it does not respond"]
+    let messages = other.comparison?.messages ?? ["it does not respond"]
     for text in messages where !known.contains(text) { add(.runningState, ": \(text)") }
     return problems
   }
@@ -123,7 +125,9 @@ extension SafeEditor {
   }
 
   /// Returns a problem for each node that is offline, with the reasons if its machine can be asked.
-  private func absences(in running: RunningProof, askingMachines: Bool) -> [VerifyReport.Problem] {
+  private func absences(in running: ClusterComparison, askingMachines: Bool) -> [VerifyReport
+    .Problem]
+  {
     let nodes = running.configuration.nodes(awayFrom: running.state)
     let reach = askingMachines && !nodes.isEmpty ? options.reach : nil
     // The nodes are reported as offline even if no reason can be found.

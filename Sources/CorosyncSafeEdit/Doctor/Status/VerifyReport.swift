@@ -57,7 +57,7 @@ public struct VerifyReport: Sendable, Encodable {
   package let file: [UInt8]
 
   /// The comparison on this node.
-  package let running: RunningProof
+  package let running: ClusterComparison
   package let others: [OtherNode]
 
   /// The counters of the links from this node.
@@ -74,7 +74,7 @@ public struct VerifyReport: Sendable, Encodable {
 
   /// The members that were asked, and whose corosync or corosync-qdevice needs a restart.
   public var restartNeeded: [String] {
-    let labels = others.filter { $0.sight?.needsRestart == true }.map(\.label)
+    let labels = others.filter { $0.comparison?.needsRestart == true }.map(\.label)
     guard running.needsRestart else { return labels }
     let own = running.configuration.node(running.state.localNode)?.label
     return [own ?? "nodeid \(running.state.localNode)"] + labels

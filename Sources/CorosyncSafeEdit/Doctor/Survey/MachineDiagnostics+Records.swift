@@ -45,7 +45,7 @@ extension MachineDiagnostics {
       id: entry.id.description, isWorkedOn: isWorkedOn,
       secondsToConfirm: entry.secondsToConfirm(at: now), holdReasons: work?.holdReasons,
       hasOfflineNodes: work?.hasOfflineNodes, decisions: work?.decisions,
-      rollbackVersion: entry.change.wayBackVersion.flatMap { UInt64($0) })
+      rollbackVersion: entry.change.rollbackVersion.flatMap { UInt64($0) })
   }
 
   private static func openSeries(of live: StoreAndDaemon) throws -> OpenSeries? {

@@ -206,7 +206,7 @@ struct ObservedRenumbering: UsesEditContext {
       command: request.command, user: request.user, login: request.login,
       forced: perChange.checks.encodedNames(forcing: forced),
       targets: runner.reach.targets.mapValues(\.description),
-      proofSeconds: Int(options.proofLimit.components.seconds),
+      verificationSeconds: Int(options.verificationLimit.components.seconds),
       disputedNodes: disputed.isEmpty ? nil : disputed)
   }
 

@@ -46,7 +46,9 @@ extension SafeEditor {
   /// Waits for a program that still makes a step, and for the guards of one that was killed.
   private func settle() throws(SafeEditError) {
     if let series = try openSeries().first {
-      _ = clock.poll(every: .milliseconds(300), within: options.lockLimit + options.proofLimit) {
+      _ = clock.poll(
+        every: .milliseconds(300), within: options.lockLimit + options.verificationLimit
+      ) {
         (try? store.journal.isHeldByLivingProcess(series)) == true ? nil : true
       }
     }
@@ -62,7 +64,7 @@ extension MemberChange {
   func options(reachingFrom machine: any MachineEnvironment) -> EditOptions {
     var options = EditOptions(reachingFrom: machine)
     options.reach?.targets = targets.compactMapValues { SSHTarget($0) }
-    options.proofLimit = .seconds(proofSeconds)
+    options.verificationLimit = .seconds(verificationSeconds)
     return options
   }
 }

@@ -106,7 +106,7 @@ extension RepairExecution {
   private func awaitResources() {
     let hadResources = survey.machines.contains { !$0.activeResources.isEmpty }
     guard hadResources, failures.isEmpty else { return }
-    wait(within: runner.options.proofLimit + .seconds(60)) {
+    wait(within: runner.options.verificationLimit + .seconds(60)) {
       // The final survey reports a failure.
       guard let now = try? surveyor.glance() else { return true }
       return RepairLosses(from: survey, to: now).resources.isEmpty

@@ -66,7 +66,7 @@ extension RepairExecution {
       }
     }
     // If the network is cut, waiting for the full time limit would not help.
-    wait(within: isCut ? usualTime : runner.options.proofLimit, until: isDecided)
+    wait(within: isCut ? usualTime : runner.options.verificationLimit, until: isDecided)
     // If a daemon is half connected after the reload, some of its links have come up. The key
     // mismatch in the measurement is then no longer the reason why it has not joined.
     let isMeasurementOutdated = hasReloaded && !join.halfConnected.isEmpty

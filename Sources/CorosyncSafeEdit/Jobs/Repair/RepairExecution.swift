@@ -221,7 +221,7 @@ final class RepairExecution {
   /// Waits until a condition holds; returns false if the time limit passes first.
   @discardableResult
   func wait(within limit: Duration? = nil, until condition: () -> Bool) -> Bool {
-    let limit = limit ?? runner.options.proofLimit
+    let limit = limit ?? runner.options.verificationLimit
     let isMet: Bool? = runner.machine.clock.poll(every: .milliseconds(300), within: limit) {
       condition() ? true : nil
     }

@@ -197,7 +197,7 @@ final class JobContext {
   ) throws(StepFailure) {
     var last: [Objection] = []
     let isOver: Bool? = try runner.machine.clock.poll(
-      every: .milliseconds(300), within: runner.options.proofLimit + extra
+      every: .milliseconds(300), within: runner.options.verificationLimit + extra
     ) { () throws(StepFailure) in
       if let interruption { throw StepFailure(interruption) }
       last = try problems()

@@ -81,8 +81,8 @@ struct SeparationPreflight {
     }
     if isRemoved { return try context.refuse(objections) }
     let removal = RemovalAdvice(for: name, in: file, answers: answers)
-    let doubts = answers.compactMap { peer, answer in objection(of: peer, answer, file, removal) }
-    try context.refuse(objections + doubts)
+    let ofPeers = answers.compactMap { peer, answer in objection(of: peer, answer, file, removal) }
+    try context.refuse(objections + ofPeers)
   }
 
   /// Throws if this machine is a member along with other nodes, which have to remove it.

@@ -187,7 +187,7 @@ struct ChangeFile: JobStep {
 
   /// The number of seconds after which the members undo a guarded change.
   private static func secondsToConfirm(_ context: JobContext) -> Int {
-    150 + Int(context.runner.options.proofLimit.components.seconds)
+    150 + Int(context.runner.options.verificationLimit.components.seconds)
   }
 
   /// True if a guarded change waits, and for long enough to make the other steps.

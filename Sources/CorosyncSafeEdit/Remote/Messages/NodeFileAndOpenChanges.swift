@@ -47,7 +47,7 @@ struct NodeOpenChange: Codable, Hashable, Sendable {
 
   /// The number of seconds in which the user can still confirm the change; nil if the change waits
   /// for no confirmation.
-  let secondsForWord: Int?
+  let secondsToConfirm: Int?
 
   /// True if the node's guard has the change, because the program that made it is gone.
   let isGuarded: Bool

@@ -12,7 +12,7 @@ struct NodeState: Codable, Sendable {
   var files: Fetched<NodeFileAndOpenChanges> = .notAsked
 
   /// The comparison of the running cluster with that file.
-  var comparison: Fetched<NodeSight> = .notAsked
+  var comparison: Fetched<NodeComparison> = .notAsked
   var runningKeys: Fetched<RunningKeys> = .notAsked
 
   /// Nil if there is no such change.

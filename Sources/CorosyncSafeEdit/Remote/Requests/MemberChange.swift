@@ -44,13 +44,13 @@ struct MemberChange: NodeRequest {
 
   /// The ssh targets that the user has given, by the names of their nodes.
   let targets: [String: String]
-  let proofSeconds: Int
+  let verificationSeconds: Int
 
   /// The nodeids of ``EditRequest/disputedNodes``; nil for none.
   var disputedNodes: [UInt32]?
 
   /// The time for an answer, which has room for waits, a verification and a rollback.
-  var limit: Duration { .seconds(180) + .seconds(proofSeconds) * 4 }
+  var limit: Duration { .seconds(180) + .seconds(verificationSeconds) * 4 }
 
   var awaited: AwaitedReply { .work("the members to make the change") }
 }

@@ -5,14 +5,14 @@ import FoundationEssentials
 struct StageChange: NodeRequest {
   let entry: String
   let bytes: Data
-  let wayBackVersion: UInt64
+  let rollbackVersion: UInt64
   let command: String
   let user: UInt32
   let login: String?
   let forced: [String]
 
   /// The time limit for the cluster to load the new content, in seconds.
-  let proofSeconds: Int
+  let verificationSeconds: Int
 
   /// The nodeid of the node that started the change.
   let starter: UInt32
@@ -20,7 +20,7 @@ struct StageChange: NodeRequest {
   let members: [UInt32]
 
   /// True if the user has to confirm the change after it is verified.
-  let needsWord: Bool
+  let needsConfirmation: Bool
 
   /// The series to which the change belongs; nil if it is a single change.
   var series: SeriesRecordMessage?

@@ -14,7 +14,7 @@ import Testing
 
   private func verify(_ bench: TwinBench) throws -> [String] {
     let editor = try bench.editor()
-    let proof = try #require(try editor.runningProof())
+    let proof = try #require(try editor.compareWithCluster())
     return proof.messages + editor.copyFaults(in: proof).messages
   }
 

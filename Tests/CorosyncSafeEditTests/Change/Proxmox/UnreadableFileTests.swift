@@ -29,7 +29,7 @@ struct UnreadableFileTests {
 
   @Test func aLiveOneIsReportedAndTakesOnlyRepairs() throws {
     let bench = try TwinBench(Self.twoFaults, onPmxcfs: true)
-    func messages() throws -> [String]? { try bench.editor().runningProof()?.messages }
+    func messages() throws -> [String]? { try bench.editor().compareWithCluster()?.messages }
     let fault = "of the file: Proxmox VE can't read a value of several words"
     #expect(try messages()?.count { $0.contains(fault) } == 2)
     #expect(try bench.refusal { try bench.setToken() }?.findings.count == 2)

@@ -23,7 +23,7 @@ struct EarlierRecordsTests {
   @Test func aChangeThatWaitsForAWordIsKnown() throws {
     let bench = try bench("waiting")
     let entry = try #require(try bench.editor().openEntries().first)
-    #expect(entry.isOfAllNodes && entry.change.wayBackVersion == "9")
+    #expect(entry.isOfAllNodes && entry.change.rollbackVersion == "9")
     #expect(entry.deadline?.description == "2026-12-20T17:12:49Z")
     #expect(entry.change.members == [1, 2, 3])
   }

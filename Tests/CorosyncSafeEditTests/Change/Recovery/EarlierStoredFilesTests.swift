@@ -24,7 +24,7 @@ struct EarlierStoredFilesTests {
     let lineFeed = UInt8(ascii: "\n")
     #expect(
       Set(stored.split(separator: lineFeed)).isSubset(of: entry.text.split(separator: lineFeed)))
-    let versions = try [RecordedContent.old, .new, .wayBack].map {
+    let versions = try [RecordedContent.old, .new, .rollback].map {
       Configuration(Document(try journal.content($0, of: entry))).configVersion
     }
     #expect(versions == [1, 2, 3])

@@ -211,7 +211,7 @@ import Testing
 
   @Test func isTakenBackWhereItIsGivenUpDuringTheProof() throws {
     bench.witness.whenTold { [witness = bench.witness] event in
-      if case .proving = event { witness.interrupt() }
+      if case .verifying = event { witness.interrupt() }
     }
     let outcome = try bench.setToken()
     try expectOldContent(outcome, version: 9)

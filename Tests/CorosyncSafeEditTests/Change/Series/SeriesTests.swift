@@ -128,7 +128,7 @@ struct SeriesTests {
       return
     }
     #expect(stopped.position == steps)
-    #expect(try bench.editor().runningProof()?.verification.isComplete == true)
+    #expect(try bench.editor().compareWithCluster()?.verification.isComplete == true)
     let outcome = try move()
     #expect(outcome.position == 4)
     #expect(outcome.steps.count == 4 - steps)
@@ -261,7 +261,7 @@ struct SeriesTests {
     let steps = Mutex(0)
     bench.witness.whenTold { [witness = bench.witness] event in
       if case .step = event { steps.withLock { $0 += 1 } }
-      if case .proving = event, steps.withLock({ $0 }) == 2 { witness.interrupt() }
+      if case .verifying = event, steps.withLock({ $0 }) == 2 { witness.interrupt() }
     }
     let outcome = try move()
     guard case .failed(let step) = outcome.ending,

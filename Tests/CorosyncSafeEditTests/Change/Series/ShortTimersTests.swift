@@ -83,7 +83,7 @@ import Testing
   @Test func aChangeIsNotDoneIfAMemberLeavesBeforeTheTimersAreRemoved() throws {
     var bench = try TwinBench()
     bench.options.forced = ["crypto-changed"]
-    bench.options.proofLimit = .milliseconds(300)
+    bench.options.verificationLimit = .milliseconds(300)
     bench.cluster.whenReloaded { cluster in
       cluster.facts.withLock { $0.nodes[2].isJoined = $0.reloads.count < 2 }
     }

@@ -8,6 +8,6 @@ struct PingTimerTests {
   func verifyToleratesTheTimersFromBeforeANodeWasAdded(token: UInt32, isVerified: Bool) throws {
     let bench = try TwinBench()
     bench.cluster.showPings(token: token)
-    #expect(try bench.editor().runningProof()?.messages.isEmpty == isVerified)
+    #expect(try bench.editor().compareWithCluster()?.messages.isEmpty == isVerified)
   }
 }

@@ -146,7 +146,7 @@ import Testing
   init() throws { bench = try TwinBench() }
 
   @Test func isCompleteWhereTheClusterRunsTheFile() throws {
-    let proof = try #require(try bench.editor().runningProof())
+    let proof = try #require(try bench.editor().compareWithCluster())
     #expect(proof.verification.isComplete)
     #expect(proof.verification.version == 7)
     #expect(proof.away.isEmpty)
@@ -155,7 +155,7 @@ import Testing
 
   @Test func findsAFileThatWasNotLoaded() throws {
     try bench.overwrite(TwinBench.content(token: 5000, version: 8))
-    let failures = try #require(try bench.editor().runningProof()).verification.failures
+    let failures = try #require(try bench.editor().compareWithCluster()).verification.failures
     let nodes = (1...3).map { Verification.Failure.memberVersion(NodeID(rawValue: $0), found: 7) }
     #expect(failures == nodes + [.keyDiffers("totem.config_version"), .keyDiffers("totem.token")])
   }
@@ -163,7 +163,8 @@ import Testing
   @Test func findsAMapThatWasChanged() throws {
     bench.cluster.change { $0.map["totem.token"] = .uint32(9000) }
     #expect(
-      try bench.editor().runningProof()?.verification.failures == [.keyDiffers("totem.token")])
+      try bench.editor().compareWithCluster()?.verification.failures == [.keyDiffers("totem.token")]
+    )
   }
 
   @Test func findsAKeyThatTheFileDoesNotHave() throws {
@@ -175,32 +176,36 @@ import Testing
       $0.map["quorum.cancel_wait_for_all"] = .uint8(0)
     }
     #expect(
-      try bench.editor().runningProof()?.verification.failures == [.keyNotInFile("totem.consensus")]
+      try bench.editor().compareWithCluster()?.verification.failures == [
+        .keyNotInFile("totem.consensus")
+      ]
     )
   }
 
   @Test func saysWhatWaitsForAStart() throws {
     bench.cluster.change { $0.map["totem.cluster_name"] = .text("other") }
     #expect(
-      try bench.editor().runningProof()?.verification.failures == [.keyWaits("totem.cluster_name")])
+      try bench.editor().compareWithCluster()?.verification.failures == [
+        .keyWaits("totem.cluster_name")
+      ])
   }
 
   /// A line that was removed by hand, without a new version and a reload.
   @Test func findsALineThatWasRemoved() throws {
     try bench.overwrite(TwinBench.old.replacing("  token: 3000\n", with: ""))
-    let failures = try bench.editor().runningProof()?.verification.failures
+    let failures = try bench.editor().compareWithCluster()?.verification.failures
     #expect(failures == [.keyNotInFile("totem.token")])
   }
 
   @Test func namesNodesThatAreAwayAndNoOthers() throws {
     bench.cluster.change { $0.nodes[2].isJoined = false }
-    let proof = try #require(try bench.editor().runningProof())
+    let proof = try #require(try bench.editor().compareWithCluster())
     #expect(proof.away == [NodeID(rawValue: 3)])
     #expect(proof.verification.isComplete)
   }
 
   @Test func isNilWithoutACluster() throws {
-    let proof = try bench.editor(withCluster: false).runningProof()
+    let proof = try bench.editor(withCluster: false).compareWithCluster()
     #expect(proof == nil)
   }
 }

@@ -70,7 +70,7 @@ struct TimeBudgetTests {
       })
     let budget = TimeBudget(from: file, to: file, watchdog: .proxmoxHA)
     #expect(!budget.fits)
-    #expect(EditOptions().allowing(budget).proofLimit == .seconds(3600))
+    #expect(EditOptions().allowing(budget).verificationLimit == .seconds(3600))
   }
 
   @Test(arguments: 2...8)
@@ -129,9 +129,9 @@ struct TimeBudgetTests {
     let short = TimeBudget(from: try cluster(), to: try cluster())
     let long = TimeBudget(from: try cluster(), to: try cluster([token(19000)]))
     var options = EditOptions()
-    #expect(options.allowing(short).proofLimit == .seconds(30))
-    #expect(options.allowing(long).proofLimit == long.outageWithCommand)
-    options.proofLimit = .seconds(30)
-    #expect(options.allowing(long).proofLimit == .seconds(30))
+    #expect(options.allowing(short).verificationLimit == .seconds(30))
+    #expect(options.allowing(long).verificationLimit == long.outageWithCommand)
+    options.verificationLimit = .seconds(30)
+    #expect(options.allowing(long).verificationLimit == .seconds(30))
   }
 }

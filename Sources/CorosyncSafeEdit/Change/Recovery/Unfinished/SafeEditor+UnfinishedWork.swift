@@ -103,7 +103,7 @@ extension SafeEditor {
     }
     // A guard goes on watching for a while after the rollback is loaded.
     let loaded = stateAtOnce?.loadedVersion.flatMap(entry.content(withVersion:))
-    let isRollingBack = try isLeftToRollback(entry) && loaded != .wayBack
+    let isRollingBack = try isLeftToRollback(entry) && loaded != .rollback
     return UnfinishedWork(.change, isRollingBack ? .rollingBack : .running, named: name)
   }
 
@@ -131,7 +131,7 @@ extension UnfinishedWork {
       self.init(kind: .series, state: .running, description: progress, otherNode: node)
     case .seriesBusy(let series):
       self.init(.series, .running, named: "\"\(escaped(series.plan.purpose))\"")
-    case .awaitsWord(let entry, let seconds):
+    case .awaitsConfirmation(let entry, let seconds):
       self.init(.change, .waiting(seconds: seconds), named: "change \(entry)")
     default: return nil
     }

@@ -1,7 +1,7 @@
 package import CorosyncConf
 
 /// A comparison of the running cluster with the file.
-package struct RunningProof: Sendable {
+package struct ClusterComparison: Sendable {
   /// The configuration in the file.
   package let configuration: Configuration
   /// The state of the cluster as this node's daemon reports it.
@@ -59,8 +59,8 @@ package struct RunningProof: Sendable {
   }
 }
 
-extension NodeSight {
-  init(_ running: RunningProof) {
+extension NodeComparison {
+  init(_ running: ClusterComparison) {
     self.init(
       cluster: running.state, messages: running.messages, needsRestart: running.needsRestart,
       hasDeadLinks: running.verification.failures.contains(where: \.isDeadLink))

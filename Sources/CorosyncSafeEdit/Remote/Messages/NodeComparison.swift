@@ -1,7 +1,7 @@
 import CorosyncConf
 
 /// The state of the running cluster as one node reports it, compared with that node's file.
-public struct NodeSight: Codable, Hashable, Sendable {
+public struct NodeComparison: Codable, Hashable, Sendable {
   let cluster: ClusterState
 
   /// The differences between the node's file and its running configuration, one clause each; empty

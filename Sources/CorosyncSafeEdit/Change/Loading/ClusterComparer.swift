@@ -3,13 +3,13 @@ import CorosyncRuntime
 import CorosyncStore
 
 /// Compares the running cluster with the file.
-struct FileToClusterComparison: ReadsLocalNode {
+struct ClusterComparer: ReadsLocalNode {
   let localNode: LocalNode
   let copies: ProxmoxFileCopies
   let keys: KeyFileComparer
 
   /// Compares, after a shared file has had time to reach the nodes; nil without a daemon.
-  func compare() throws(SafeEditError) -> RunningProof? {
+  func compare() throws(SafeEditError) -> ClusterComparison? {
     var comparison = try compareNow()
     for _ in 1...5 {
       let differences = comparison?.differences ?? []
@@ -27,7 +27,7 @@ struct FileToClusterComparison: ReadsLocalNode {
     return (0...5).contains(clock.now().secondsSince1970 - modified)
   }
 
-  private func compareNow() throws(SafeEditError) -> RunningProof? {
+  private func compareNow() throws(SafeEditError) -> ClusterComparison? {
     guard let cluster, let state = try clusterState() else { return nil }
     let configuration = try liveConfiguration()
     let version = configuration.configVersion ?? 0
@@ -51,7 +51,7 @@ struct FileToClusterComparison: ReadsLocalNode {
         as: SafeEditError.cluster)
     }
     let fault = try copies.ownFault(besides: configuration)
-    return RunningProof(
+    return ClusterComparison(
       configuration: configuration, state: state,
       verification: Verification(version: version, failures: failures),
       away: configuration.nodes(awayFrom: state).compactMap(\.id?.value),
@@ -61,7 +61,7 @@ struct FileToClusterComparison: ReadsLocalNode {
 
   /// Returns the problems of the other members' copies of a shared file, and of their key files.
   func copyFaults(
-    in comparison: RunningProof
+    in comparison: ClusterComparison
   ) -> (messages: [String], missing: [UnreachableNode]) {
     guard store.backend.distributes, let reach = copies.reach else { return ([], []) }
     let state = comparison.state
