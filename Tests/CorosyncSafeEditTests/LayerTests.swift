@@ -5,20 +5,21 @@ import Testing
 
 /// The folders of the module use each other in one direction.
 struct LayerTests {
-  /// A folder may use only the types of those before it.
+  /// A folder may use only the types of its own layer, and of those before it.
   private static let layers = [
-    "Host", "Cluster", "Remote", "Change", "Doctor", "Jobs", "Agent", "EntryPoints",
+    ["Advice", "Host", "Proxmox", "Records", "Workloads"], ["Screen"], ["Cluster", "Checks"],
+    ["Remote"], ["Change"], ["Doctor", "Status"], ["Jobs"], ["Agent"], ["EntryPoints"],
   ]
   private static let module = "Sources/CorosyncSafeEdit"
 
-  @Test func `every folder is a layer`() throws {
-    #expect(Set(try names(in: Self.module)) == Set(Self.layers + ["Documentation.docc"]))
+  @Test func `every folder is in a layer`() throws {
+    #expect(Set(try names(in: Self.module)) == Set(Self.layers.joined() + ["Documentation.docc"]))
   }
 
   @Test func `no folder names a type of a later one`() throws {
     var files: [(path: String, layer: Int, code: [Substring])] = []
-    for (layer, name) in Self.layers.enumerated() {
-      for path in try sources(in: "\(Self.module)/\(name)") {
+    for (layer, folders) in Self.layers.enumerated() {
+      for path in try folders.flatMap({ try sources(in: "\(Self.module)/\($0)") }) {
         let code = try Repository.lines(path).filter { !$0.drop { $0 == " " }.hasPrefix("//") }
         files.append((path, layer, code))
       }
@@ -27,7 +28,7 @@ struct LayerTests {
     for file in files {
       for name in file.code.compactMap(topLevelType) { owners[name] = file.layer }
     }
-    #expect(owners["SafeEditor"] == Self.layers.firstIndex(of: "Change"))
+    #expect(owners["SafeEditor"] == Self.layers.firstIndex(of: ["Change"]))
     let violations = files.flatMap { file in
       // A name after a dot is a member of another type.
       let words = file.code.flatMap { $0.split { !$0.isLetter && !$0.isNumber && $0 != "." } }
