@@ -71,9 +71,8 @@ import Testing
       groups.contains { name.hasPrefix("\($0) ") }
     }
     #expect(names.contains("link add"))
-    // These two log in to a new machine and prepare it, so no file stands for them.
     let unlisted = names.filter { name in !Self.operations.contains { $0.hasPrefix(name) } }
-    #expect(unlisted == ["node replace", "qdevice setup"])
+    #expect(unlisted == [])
   }
 
   @Test(.needsLab, .enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))

@@ -55,12 +55,12 @@ struct Fault {
   /// True for calls on which nothing depends.
   ///
   /// They note who holds the lock, search for files of dead programs, or show that this program is
-  /// alive.
+  /// alive. libc reads the time zone even for a time in UTC.
   private var isOptional: Bool {
     let path = call.paths.last ?? ""
     return switch call.name {
     case "write": path.hasSuffix("/lock")
-    case "openat": isBefore && call.text.contains("\".\"")
+    case "openat": (isBefore && call.text.contains("\".\"")) || path == "/etc/localtime"
     case "flock": path.contains(".corosync-edit.")
     default: false
     }
