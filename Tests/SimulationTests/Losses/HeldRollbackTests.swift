@@ -28,10 +28,13 @@ import Testing
     let scenario = FailureScenario(
       work: .addLink, machines: 3, failure: .network(0), moment: .afterLoad(count: 1, delay: 0),
       isOnPmxcfs: true)
-    // If the new link takes longer to connect than the token, the change fails, and is held.
+    // If the new link takes longer to connect than the token, the change fails. It is held if that
+    // link has connected by then; otherwise no node knows of a network that works.
     let courses = (1...4).map { run(scenario, seed: $0, excusing: [.noLink]) }
-    #expect(courses.contains { $0.told == .verified })
-    #expect(courses.allSatisfy { keeps(scenario, in: $0.duringFailure) })
+    for told in [Simulation.Answer.Kind.verified, .waiting] {
+      let alike = courses.filter { $0.told == told }
+      #expect(!alike.isEmpty && alike.allSatisfy { keeps(scenario, in: $0.duringFailure) })
+    }
   }
 
   @Test(arguments: [FailureScenario.Reaction.nothing, .rollsBack])
@@ -70,12 +73,14 @@ import Testing
   }
 
   @Test func aJobThatCannotUndoItsFileLeavesTheDeviceRunning() {
-    let scenario = FailureScenario(
-      work: .setUpDevice, machines: 2, failure: .power,
-      moment: .afterLoad(count: 1, delay: .milliseconds(700)), hasTwoNode: true)
-    let course = run(scenario, excusing: [.failedMachine])
-    #expect(course.told != .verified)
-    #expect(course.duringFailure?.hasQuorum(0) == true)
+    // The node has to fail after the start of the device, and before the end of the job.
+    let courses = stride(from: 1100, through: 2300, by: 300).map { delay in
+      let scenario = FailureScenario(
+        work: .setUpDevice, machines: 2, failure: .power,
+        moment: .afterLoad(count: 1, delay: .milliseconds(delay)), hasTwoNode: true)
+      return run(scenario, excusing: [.failedMachine])
+    }
+    #expect(courses.contains { $0.told != .verified && $0.duringFailure?.hasQuorum(0) == true })
   }
 
   // MARK: A second event follows

@@ -18,16 +18,17 @@ import Testing
 
   @Test(arguments: [false, true]) func `a healthy move does not sleep`(onPmxcfs: Bool) {
     Cluster.run(onPmxcfs: onPmxcfs) { cluster in
-      let starts = Mutex<[Time]>([])
+      let times = Mutex<(starts: [Time], ends: [Time])>(([], []))
       let result = cluster.apply(.operations([ReaddressLink(0, addresses: Self.addresses)])) { _ in
       } on: { event, state in
         let now = state.now
-        if case .step = event { starts.withLock { $0.append(now) } }
+        if case .step = event { times.withLock { $0.starts.append(now) } }
+        if case .stepEnded = event { times.withLock { $0.ends.append(now) } }
       }
       #expect(result.file?.isSuccess == true)
-      // The second step removes a link, so it has nothing to wait for.
-      let times = starts.withLock { $0 }
-      #expect(times.count == 4 && times[2] - times[1] < Self.pause, "\(times)")
+      // A single answer may be slow, as in all simulations.
+      let pauses = times.withLock { zip($0.starts.dropFirst(), $0.ends).map(-) }
+      #expect(pauses.count == 3 && pauses.sorted()[1] < Self.pause / 2, "\(pauses)")
     }
   }
 

@@ -49,7 +49,8 @@ final class NodeReader {
     }
     return NodeState(
       machine: machineReader.state(for: request), files: read(.files, files),
-      comparison: read(.comparison, comparison), runningKeys: read(.runningKeys, runningKeys),
+      cluster: read(.cluster, cluster), comparison: read(.comparison, comparison),
+      runningKeys: read(.runningKeys, runningKeys),
       unattendedChange: read(.unattendedChange) { try editor().unattendedChange() },
       hasTurn: read(.hasTurn) { TurnLock.isHeld(in: state) },
       pacemakerSnapshot: read(.pacemakerSnapshot) { try folder.pacemakerSnapshot() },
@@ -66,6 +67,11 @@ final class NodeReader {
     let (files, snapshot) = try NodeFileAndOpenChanges.read(from: live())
     self.snapshot = snapshot
     return files
+  }
+
+  private func cluster() throws -> ClusterState {
+    guard let state = try editor().clusterState() else { throw NodeRefusal.noDaemon }
+    return state
   }
 
   private func comparison() throws -> NodeComparison {

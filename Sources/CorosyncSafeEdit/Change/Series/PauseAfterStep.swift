@@ -13,17 +13,18 @@ struct PauseAfterStep: ReadsLocalNode {
   /// Returns once all nodes report all links as connected, and at the latest after
   /// `Configuration.pauseAfterStep`.
   func run(after step: EditOutcome) {
-    let deadline = clock.uptime() + step.edit.candidate.pauseAfterStep
+    let pause = step.edit.candidate.pauseAfterStep
     // Without the agents of the step, new logins could take longer than the pause.
     guard step.edit.delivery == .allNodes, let group = allNodes(of: step.edit.candidate) else {
-      cluster?.rest(for: clock.remaining(until: deadline))
+      cluster?.rest(for: pause)
       return
     }
-    _ = clock.poll(every: Self.interval, within: clock.remaining(until: deadline)) {
+    let deadline = clock.uptime() + pause
+    _ = clock.poll(every: Self.interval, within: pause) {
       // A time limit would cost a slow node its connection, so late answers are only given up.
-      let answers = group.ask(Read(.comparison)) { _ in clock.uptime() >= deadline }
+      let answers = group.ask(Read(.cluster)) { _ in clock.uptime() >= deadline }
       let areReady = answers.allSatisfy { _, answer in
-        answer[\.comparison].reply?.cluster.isReady(after: step) == true
+        answer[\.cluster].reply?.isReady(after: step) == true
       }
       return areReady ? true : nil
     }

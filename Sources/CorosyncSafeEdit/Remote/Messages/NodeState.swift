@@ -11,6 +11,9 @@ struct NodeState: Codable, Sendable {
   /// The file that a change would replace, with its record of changes.
   var files: Fetched<NodeFileAndOpenChanges> = .notAsked
 
+  /// What the daemon reports of its members, links and votes.
+  var cluster: Fetched<ClusterState> = .notAsked
+
   /// The comparison of the running cluster with that file.
   var comparison: Fetched<NodeComparison> = .notAsked
   var runningKeys: Fetched<RunningKeys> = .notAsked

@@ -8,7 +8,7 @@ struct Read: NodeRequest {
 
   /// The parts of a ``NodeState``, and those of its ``MachineState``.
   enum Part: String, Codable, Sendable {
-    case files, comparison, runningKeys, unattendedChange, hasTurn
+    case files, cluster, comparison, runningKeys, unattendedChange, hasTurn
     case pacemakerSnapshot, separationFacts
 
     /// The basic facts of the machine, which come with all of the following parts too.
