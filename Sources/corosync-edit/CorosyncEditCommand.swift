@@ -57,7 +57,7 @@ struct CorosyncEditCommand: ParsableCommand {
 
   private static func exitCodeOfCommand() -> Int32 {
     var console = Console()
-    let arguments = Invocation.current.arguments
+    let arguments = CommandAlias.resolving(Invocation.current.arguments)
     do {
       if CompletionResponder.answer(arguments) { return ExitStatus.done.rawValue }
       if let script = CompletionScript.requested(by: arguments) {

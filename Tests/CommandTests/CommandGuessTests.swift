@@ -37,18 +37,18 @@ struct CommandGuessTests {
     ("report --output page.html", "report --html FILE"),
     ("doctor --node tres", "doctor tres"), ("restart --rolling --dry-run", "restart --dry-run"),
     ("rollback --to 3", "restore NUMBER"), ("get totem.token --runtime", "diff running"),
-    ("reset totem.token", "unset totem.token"), ("rotate-key", "key renew"),
+    ("reset totem.token", "unset totem.token"), ("keygen", "key renew"),
     ("link move 0 --to 10.1.0.0/24", "link move 0 --network 10.1.0.0/24"),
     ("link rm 1 -n", "link remove 1 --dry-run"),
     ("link disable 0", "link set OTHER --priority PRIORITY"),
-    ("link status", "link list"), ("backup", "history"),
+    ("backup", "history"),
     ("link test 10.1.0.0/24", "link add --network 10.1.0.0/24 --dry-run"),
     ("apply -f new.conf --yes", "apply new.conf --yes"), ("apply --yes", "apply FILE --yes"),
     ("help totem.token", "explain totem.token"), ("help undo", "restore last"),
     ("help link-quality", "explain link-quality"),
     ("cluster rename farm", "set totem.cluster_name farm --restart"),
     ("pcs cluster rename farm -f a.conf", "set totem.cluster_name farm --file a.conf"),
-    ("pvecm expected 1", "quorum expected 1"), ("qdevice status", "qdevice show"),
+    ("pvecm expected 1", "quorum expected 1"),
     ("quorum update wait_for_all=1", "quorum set wait_for_all=1"),
     ("quorum device add model net host=qnetd algorithm=lms", "qdevice setup qnetd --algorithm lms"),
     ("quorum device add host=qnetd tie_breaker=2", "qdevice setup qnetd --tie-breaker 2"),
@@ -57,6 +57,16 @@ struct CommandGuessTests {
     let result = try run(guess)
     #expect(result.status == 64 && result.errors.ranges(of: "hint:").count == 1, "\(result)")
     #expect(result.errors.hasSuffix(": corosync-edit \(command)\n"), "\(result)")
+  }
+
+  @Test(arguments: [
+    ("nodes", "node list"), ("pvecm nodes", "node list"), ("links", "link list"),
+    ("link status", "link list"), ("qdevice status", "qdevice show"), ("votes", "quorum show"),
+    ("key rotate", "key renew"), ("pcs status", "status"),
+  ])
+  func `a word with one meaning runs its command`(alias: String, command: String) throws {
+    let result = try run("\(alias) --help")
+    #expect(result.status == 0 && result.output.contains("corosync-edit \(command) "), "\(result)")
   }
 
   @Test(arguments: [

@@ -19,7 +19,6 @@ extension CommandGuess {
     "to compare the file with what corosync has loaded: corosync-edit diff running"
 
   private static let remove = "remove|delete|del|rm|drop"
-  private static let show = "status|show|list|ls|info"
   private static let change = "update|change|edit|modify"
   private static let link = "link|links|ring|network"
 
@@ -109,7 +108,6 @@ extension CommandGuess {
       ["to create a cluster: corosync-edit create NAME --node NAME=ADDRESS"]
     },
     CommandGuess("version") { _ in ["to print the version: corosync-edit --version"] },
-    CommandGuess("status|info|health|state", to: "show the state of the cluster") { _ in "status" },
     CommandGuess("undo|revert", to: "undo the last change") { _ in "restore last" },
     CommandGuess("config|corosync|cat|dump", to: "show the configuration") { _ in "show" },
     CommandGuess("config set|\(change)", to: "change a setting") { _ in "set KEY VALUE" },
@@ -122,11 +120,8 @@ extension CommandGuess {
     CommandGuess("fix|repair|diagnose", to: "find faults and their repair") { _ in "doctor" },
     CommandGuess("sync", to: "give all nodes the same file") { _ in "sync" },
     CommandGuess("reload", to: "reload the file") { _ in "reload" },
-    CommandGuess(
-      "keygen|authkey|rekey|rotate-key|renew-key, key rotate|new|generate|\(change)",
-      to: "replace the key"
-    ) {
-      _ in "key renew"
+    CommandGuess("keygen|authkey, key new|generate|\(change)", to: "replace the key") { _ in
+      "key renew"
     },
     // The argument could be a key or a link as well as a node.
     CommandGuess("delete|del|rm") { _ in
@@ -135,7 +130,6 @@ extension CommandGuess {
   ]
 
   private static let ofNodes: [CommandGuess] = [
-    CommandGuess("nodes|members, node|nodes \(show)", to: "list the nodes") { _ in "node list" },
     CommandGuess(
       "addnode|add-node, node|nodes add|join|new|create", to: "add a node", run: nodeAddition),
     // The argument of such a command is a member, not the new node.
@@ -158,7 +152,6 @@ extension CommandGuess {
   ]
 
   private static let ofLinks: [CommandGuess] = [
-    CommandGuess("links|rings, \(link) \(show)", to: "list the links") { _ in "link list" },
     CommandGuess("\(link) test|check|ping") { given in
       if given.hasAddresses { return [testOfNewLink(given)] }
       return [testOfNewLink(given), hint(to: "measure the running links", run: "doctor", given)]
@@ -199,13 +192,11 @@ extension CommandGuess {
   }
 
   private static let ofQuorum: [CommandGuess] = [
-    CommandGuess("votes, quorum config|\(show)", to: "show the votes") { _ in "quorum show" },
     CommandGuess("quorum \(change)", to: "change quorum options") { "quorum set \($0.settings)" },
     CommandGuess("quorum test|check", to: "simulate failures") { _ in "quorum simulate" },
     CommandGuess("expected, quorum expected-votes", to: "set the expected votes") {
       "quorum expected \($0.votes)"
     },
-    CommandGuess(ofDevice(show), to: "show the quorum device") { _ in "qdevice show" },
     CommandGuess(ofDevice("add|setup|create"), to: "add a quorum device") {
       let verb = $0.onCluster("setup").first ?? "add"
       return "qdevice \(verb) \([$0.host] + $0.deviceOptions)"

@@ -8,7 +8,7 @@ struct CommandGuess: Sendable {
 
   /// `spellings` are separated by commas; `a|b c` stands for `a c` and `b c`.
   init(_ spellings: String, hints: @escaping @Sendable (GuessedArguments) -> [String]) {
-    self.spellings = spellings.split(separator: ",").flatMap(Self.expanded)
+    self.spellings = Self.spellings(in: spellings)
     self.hints = hints
   }
 
@@ -23,6 +23,13 @@ struct CommandGuess: Sendable {
     -> String
   {
     "to \(purpose): corosync-edit \(command.appending(given.keptOptions))"
+  }
+
+  /// The words with which people begin the command lines of other programs.
+  static let otherPrograms = ["pvecm", "pcs", "crm", "cluster"]
+
+  static func spellings(in patterns: String) -> [[String]] {
+    patterns.split(separator: ",").flatMap(expanded)
   }
 
   private static func expanded(_ pattern: Substring) -> [[String]] {
@@ -48,7 +55,7 @@ struct CommandGuess: Sendable {
 
   /// Returns what to run in place of a command line; nil if the table does not have its words.
   static func hints(for arguments: [String]) -> [String]? {
-    let words = Array(arguments.drop(while: ["pvecm", "pcs", "crm", "cluster"].contains))
+    let words = Array(arguments.drop(while: otherPrograms.contains))
     // People also put the verb first, as in "delete node".
     let verbLast = Array(words.prefix(2).reversed()) + words.dropFirst(2)
     let readings = [
