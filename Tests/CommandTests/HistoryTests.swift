@@ -21,6 +21,22 @@ import Testing
     #expect(result.lines[1].wholeMatch(of: newest) != nil, "\(result)")
   }
 
+  @Test func listsWhatSomethingElseHasChanged() throws {
+    func editByHand(_ old: String, _ new: String) throws {
+      try CommandFile.write(Array(try bench.text().replacing(old, with: new).utf8), to: bench.live)
+    }
+    try editByHand("token: 5000", "token: 7000")
+    try #require(try bench.run("set", "totem.token", "8000", "-y").status == 0)
+    try editByHand("token: 8000", "token: 8000\njoin: 60")
+    let commands = try bench.run("history").lines.dropFirst().map { $0.drop { $0 != "s" } }
+    #expect(
+      commands == [
+        "set totem.join (changed by something else)", "set totem.token 8000",
+        "set totem.token (changed by something else)", "set totem.token 5000",
+        "set totem.token 4000",
+      ])
+  }
+
   @Test func keepsWordsWithSpacesTogether() throws {
     try #require(try bench.run("set", "logging.logfile", "/tmp/a -f b", "-y").status == 0)
     #expect(try bench.run("history").output.contains("set logging.logfile '/tmp/a -f b'\n"))

@@ -54,7 +54,9 @@ struct HistoryCommand: CommandWithOutputOptions {
   {
     if console.format == .json { return try console.output(json: entries.map { JSONObject($0) }) }
     if entries.isEmpty { return console.note(Self.noChanges(of: target)) }
-    console.output(console.fitted(HistoryText(history, width: console.columns).lines))
+    // The history must be readable when the file is not.
+    let file = try? target.store.read().bytes
+    console.output(console.fitted(HistoryText(history, file: file, width: console.columns).lines))
   }
 
   private static func noChanges(of target: TargetFile) -> String {

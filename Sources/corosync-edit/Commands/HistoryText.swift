@@ -11,8 +11,12 @@ struct HistoryText {
   /// The width at which commands are cut off; nil to print them whole.
   private let width: Int?
 
-  init(_ history: ChangeHistory, width: Int?) {
-    rows = history.changes.map { Self.row(of: $0, in: history) }
+  /// `file` is the present content; nil if it can't be read.
+  init(_ history: ChangeHistory, file: [UInt8]?, width: Int?) {
+    rows = history.changes.enumerated().flatMap { index, change in
+      let later = history.foreignChange(afterChangeAt: index, file: file).map(Self.row)
+      return [later, Self.row(of: change, in: history)].compactMap(\.self)
+    }
     self.width = width
   }
 
@@ -32,6 +36,12 @@ struct HistoryText {
       escaped(change.first.change.userName), change.versions, change.stageName,
       history.summary(of: change).map { "\($0) (\(command))" } ?? command,
     ]
+  }
+
+  private static func row(of change: ForeignChange) -> [String] {
+    let versions = "\(versionText(change.oldVersion)) -> \(versionText(change.newVersion))"
+    let source = "changed by something else"
+    return ["-", "-", "-", versions, "-", change.summary.map { "\($0) (\(source))" } ?? source]
   }
 
   private func cutOff(_ line: String) -> String {
