@@ -135,6 +135,10 @@ extension LeaveClusterJob {
   private var shown: ShownPlan {
     var shown = ShownPlan()
     shown.changes = ["\(nodes): disable the cluster services"]
+    for name in names where !former.starters(on: name).isEmpty {
+      let units = list(former.starters(on: name).map { escaped($0.name) })
+      shown.changes.append("\(escaped(name)): disable \(units), which would start corosync at boot")
+    }
     if putsFilesAside { shown.changes.append("\(nodes): rename the file and the key to *.removed") }
     return shown
   }
@@ -180,10 +184,14 @@ private struct StopAndDisableServices: JobStep {
   }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    let states = try context.states(of: context.outsiders, services: SystemService.stack)
-    return states.allSatisfy { _, state in
+    let starters = context.outsiders.flatMap { former.starters(on: $0.name) }.uniqued()
+    let states = try context.states(of: context.outsiders, services: SystemService.stack + starters)
+    return states.allSatisfy { machine, state in
       if state.isRunning { return false }
-      return state.services.required.values.allSatisfy { !$0.isRunning && !$0.isEnabled }
+      let isStackOff = SystemService.stack.allSatisfy {
+        !state[$0].isRunning && !state[$0].isEnabled
+      }
+      return isStackOff && former.starters(on: machine.name).allSatisfy { !state[$0].isEnabled }
     }
   }
 
@@ -196,10 +204,21 @@ private struct StopAndDisableServices: JobStep {
       try context.perform(ControlService(service, .stop), on: machines)
       try context.perform(ControlService(service, .disable), on: machines)
     }
+    try controlStarters(.disable, context)
     try context.wait { () throws(StepFailure) in
       let members = try context.cluster().state.joinedIDs
       return leaving.filter { members.contains(NodeID(rawValue: $0.id)) }
         .map { Objection(node: $0.name, message: "it is still a member") }
+    }
+  }
+
+  private func controlStarters(_ action: SystemService.Action, _ context: JobContext)
+    throws(StepFailure)
+  {
+    for machine in context.outsiders {
+      for unit in former.starters(on: machine.name) {
+        try context.perform(ControlService(unit, action), on: [machine])
+      }
     }
   }
 
@@ -231,6 +250,7 @@ private struct StopAndDisableServices: JobStep {
       try context.perform(
         ControlService(service, .start), on: former.machines(leaving, where: service, \.isRunning))
     }
+    try controlStarters(.enable, context)
     try context.awaitMembership(of: leaving)
     former.startDependents(on: leaving, context)
     try context.awaitPacemakers(on: former.machines(leaving, where: .pacemaker, \.isRunning))

@@ -33,6 +33,9 @@ package struct SystemdUnitState: Codable, Sendable, Hashable {
   /// The names of the units that stop with this one; nil if none was reported.
   var dependents: [String]?
 
+  /// The names of the units whose start also starts this one; nil if none was reported.
+  var starters: [String]?
+
   /// True if Pacemaker has started the unit as a resource, for which it adds a drop-in.
   var isResource: Bool?
 
@@ -74,15 +77,18 @@ package struct SystemdUnitState: Codable, Sendable, Hashable {
       // Before the first start, no condition has been checked.
       let wasChecked = values["ConditionTimestamp"]?.isEmpty == false
       let isSkipped = wasChecked && values["ConditionResult"] == "no"
-      let dependents = [values["RequiredBy"], values["BoundBy"], values["ConsistsOf"]]
-        .flatMap { $0?.split(separator: " ") ?? [] }.map(name(ofUnit:))
+      func units(_ properties: Substring...) -> [String]? {
+        let names = properties.flatMap { values[$0]?.split(separator: " ") ?? [] }
+        return names.isEmpty ? nil : names.map(name(ofUnit:))
+      }
       states[name(ofUnit: id[...])] = SystemdUnitState(
         load: values["LoadState"] ?? "", active: values["ActiveState"] ?? "",
         file: values["UnitFileState"] ?? "", result: values["Result"] ?? "", isSkipped: isSkipped,
         run: values["InvocationID"] ?? "", status: number("ExecMainStatus"),
         hasFailedToStart: number("ActiveEnterTimestampMonotonic")
           < number("ExecMainStartTimestampMonotonic"),
-        dependents: dependents.isEmpty ? nil : dependents,
+        dependents: units("RequiredBy", "BoundBy", "ConsistsOf"),
+        starters: units("RequiredBy", "BoundBy", "WantedBy"),
         isResource: values["DropInPaths"]?.contains("/50-pacemaker.conf"))
     }
     return states

@@ -2,8 +2,11 @@ package import CorosyncConf
 import Glibc
 
 extension NewConfiguration {
-  /// Those of the usual log directories that this machine has.
-  static var logDirectoriesHere: [String] { logDirectories.filter { access($0, F_OK) == 0 } }
+  /// Those of the usual log directories that this machine has, or gets when corosync starts.
+  static var logDirectoriesHere: [String] {
+    let present = logDirectories.filter { access($0, F_OK) == 0 }
+    return present.isEmpty ? logDirectories.filter(UnitFolders.willMake) : present
+  }
 
   /// The configuration for machines like this one; unchanged if it has no log directory.
   package var forThisSystem: NewConfiguration {

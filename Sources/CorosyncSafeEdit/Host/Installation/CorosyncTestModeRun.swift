@@ -55,9 +55,10 @@ enum CorosyncTestModeRun {
   /// Throws if the test can't be run, or times out. Nobody else may write in `folder`.
   static func refusal(of bytes: [UInt8], in folder: FilePath) throws -> String? {
     guard isInstalled("corosync") else { return nil }
+    let overrides = logging + standIns(for: Configuration(Document(bytes)), in: folder)
     let file: FileDescriptor
     do {
-      file = try Self.file(of: bytes + Array(logging.utf8), in: folder)
+      file = try Self.file(of: bytes + Array(overrides.utf8), in: folder)
     } catch let errno as Errno {
       throw FileSystemError(call: "write", path: folder, errno: errno)
     }
@@ -67,6 +68,20 @@ enum CorosyncTestModeRun {
     let result = try test.run()
     if result.isSuccess { return nil }
     return Secrets(in: bytes).hidden(in: reason(in: result.errors) ?? "")
+  }
+
+  /// Returns settings for the folders that the test needs, and that the unit makes only at a start.
+  private static func standIns(for file: Configuration, in folder: FilePath) -> String {
+    var settings = ""
+    if UnitFolders.willMake(file.stateDirectory) {
+      settings += "system {\n  state_dir: \(folder)\n}\n"
+    }
+    if let log = DaemonLogReader.file(file.logging.settings),
+      UnitFolders.willMake(log.removingLastComponent().string)
+    {
+      settings += "logging {\n  logfile: /dev/null\n}\n"
+    }
+    return settings
   }
 
   /// Returns the reason why the daemon ended, from its output; nil if there is none.

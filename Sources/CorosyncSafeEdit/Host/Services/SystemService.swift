@@ -27,6 +27,9 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
     /// The units that systemd stops along with the service; nil for none.
     var dependents: [SystemService]?
 
+    /// The services whose start also starts this one; nil for none.
+    var starters: [SystemService]?
+
     /// True if the service runs as a resource of Pacemaker; nil means false.
     var isResource: Bool?
   }
@@ -63,9 +66,11 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
   }
 
   /// The full name of the systemd unit.
-  private var unit: String {
+  private var unit: String { isService ? "\(name).service" : name }
+
+  private var isService: Bool {
     let otherTypes = [".target", ".socket", ".timer", ".path", ".mount", ".automount", ".scope"]
-    return otherTypes.contains(where: name.hasSuffix) ? name : "\(name).service"
+    return !otherTypes.contains(where: name.hasSuffix)
   }
 
   private static var hasSystemd: Bool { InitSystem.here == .systemd }
@@ -74,7 +79,8 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
   package func state() throws -> State {
     guard Self.hasSystemd else { return try stateOfScript() }
     let properties =
-      "--property=Id,LoadState,ActiveState,UnitFileState,RequiredBy,BoundBy,ConsistsOf,DropInPaths"
+      "--property=Id,LoadState,ActiveState,UnitFileState,RequiredBy,BoundBy,ConsistsOf,WantedBy,"
+      + "DropInPaths"
     let result = try Self.run("systemctl", "show", properties, unit)
     guard result.isSuccess, let shown = SystemdUnitState.parse(result.text)[name] else {
       throw refusal("can't be queried", result)
@@ -84,6 +90,7 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
       isRunning: ["active", "activating", "reloading"].contains(shown.active),
       isEnabled: shown.isEnabledAtBoot,
       isMasked: shown.load == "masked", dependents: shown.dependents?.map(SystemService.init),
+      starters: shown.starters?.map(SystemService.init).filter(\.isService),
       isResource: shown.isResource)
   }
 

@@ -7,6 +7,9 @@ struct ServiceStatesBeforeJob: Codable {
   /// The running units that stop with corosync, by machine; nil if they were not recorded.
   private var dependents: [String: [SystemService]]?
 
+  /// The enabled services that start corosync at boot, by machine; nil if they were not recorded.
+  private var starters: [String: [SystemService]]?
+
   init(_ machines: [ParticipantState]) {
     states = Dictionary(
       keepingFirst: machines.map { ($0.machine.name, $0.state.services.required) })
@@ -17,7 +20,12 @@ struct ServiceStatesBeforeJob: Codable {
     self.init(machines)
     let units = machines.map { ($0.machine.name, $0.state.dependents.required.unmanaged) }
     dependents = Dictionary(keepingFirst: units)
+    starters = Dictionary(
+      keepingFirst: machines.map { ($0.machine.name, $0.state.dependents.required.starters) })
   }
+
+  /// Returns the enabled services besides the stack that would start corosync on a machine at boot.
+  func starters(on name: String) -> [SystemService] { starters?[name] ?? [] }
 
   /// Returns those of the machines on which a service met a condition.
   func machines(

@@ -19,7 +19,9 @@ extension MachineDiagnostics.FolderFault {
 
   private static func fault(of path: String) -> Self? {
     var disk = statvfs()
-    guard statvfs(path, &disk) == 0 else { return Self(path: path, kind: .missing) }
+    guard statvfs(path, &disk) == 0 else {
+      return UnitFolders.willMake(path) ? nil : Self(path: path, kind: .missing)
+    }
     if disk.f_flag & UInt(ST_RDONLY) != 0 { return Self(path: path, kind: .readOnly) }
     let isFull = disk.f_bavail == 0 && disk.f_blocks > 0
     return isFull ? Self(path: path, kind: .full) : nil
