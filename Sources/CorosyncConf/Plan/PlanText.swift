@@ -232,7 +232,7 @@ extension PlanText {
   }
 
   /// Returns a changed key in words: `totem.token: unset -> 5000`.
-  static func text(of change: ConfigurationDifference.Change) -> String {
+  package static func text(of change: ConfigurationDifference.Change) -> String {
     "\(change.label): \(text(of: change.old, of: change)) -> \(text(of: change.new, of: change))"
   }
 
@@ -311,7 +311,13 @@ extension PlanText {
     var conditions: [String] = []
     let added = new.nodeIDs.subtracting(old.nodeIDs).count
     if added > 0 { conditions.append("the new \(added == 1 ? "node has" : "nodes have") joined") }
-    if old.quorum.device == nil, new.quorum.device != nil { conditions.append("the device votes") }
+    if new.quorum.device != nil {
+      if old.quorum.device == nil {
+        conditions.append("the device votes")
+      } else if added > 0 {
+        conditions.append("the device votes for \(added == 1 ? "it" : "them")")
+      }
+    }
     return conditions.isEmpty ? "" : " once \(list(conditions))"
   }
 

@@ -17,7 +17,10 @@ struct PartitionChoice {
   /// Chooses the only candidate, or else that of the machine with a label.
   init(in survey: Survey, preferring label: String) {
     let quorate = survey.quoratePartitions.filter { !$0.isStale }
-    candidates = quorate.filter(\.hasEnoughVotes)
+    var sides = quorate
+    // A repair takes the file of the same side.
+    sides.prefer { !$0.hasLostAddresses }
+    candidates = sides.filter(\.hasEnoughVotes)
     let preferred = candidates.first { $0.machines.contains { $0.label == label } }
     let kept = candidates.count == 1 ? candidates.first : preferred
     self.kept = kept
@@ -38,19 +41,21 @@ struct PartitionChoice {
 }
 
 extension Partition {
+  /// True if no member has an address that its daemon uses, so that it only has quorum because it is
+  /// alone.
+  var hasLostAddresses: Bool { machines.allSatisfy(\.hasLostRunningAddresses) }
+
   /// True if the daemons can't have the members that they report, because they have lost all links.
   ///
   /// With udpu, such a daemon can't even reach itself, and so never forms a new membership.
-  fileprivate var isStale: Bool {
-    ids.count > 1 && machines.allSatisfy(\.hasLostRunningAddresses)
-  }
+  fileprivate var isStale: Bool { ids.count > 1 && hasLostAddresses }
 
   /// True if the file that the members run gives them quorum.
   fileprivate var hasEnoughVotes: Bool {
-    machines.allSatisfy { member in
+    let hasDeviceVote = machines.contains { $0.state.quorum?.device == .cast }
+    return machines.allSatisfy { member in
       guard let file = member.running?.configuration else { return false }
-      return QuorumSettings(file).canBeQuorate(
-        ids, withDevice: member.state.quorum?.device == .cast)
+      return QuorumSettings(file).canBeQuorate(ids, withDevice: hasDeviceVote)
     }
   }
 }

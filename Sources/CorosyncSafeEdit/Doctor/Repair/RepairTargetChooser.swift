@@ -22,10 +22,7 @@ struct RepairTargetChooser {
   var chosenMachine: SurveyedMachine? { choice.flatMap { survey[$0] } }
 
   func choose() -> Answer {
-    // A partition without any of its addresses only has quorum because it is alone.
-    let partitions = survey.quoratePartitions.filter { partition in
-      !partition.machines.allSatisfy(\.hasLostRunningAddresses)
-    }
+    let partitions = survey.quoratePartitions.filter { !$0.hasLostAddresses }
     guard let first = partitions.first else { return chooseWithoutQuorum() }
     return partitions.count == 1 ? choose(in: first) : choose(inSplitBrainOf: partitions)
   }

@@ -61,7 +61,8 @@ struct ObservedRenumbering: UsesEditContext {
     self.repair = repair
 
     let effects =
-      situation.warnings + effects(ofRestarting: outsiders) + repair.plan.warnings
+      situation.warnings + effects(ofRestarting: outsiders)
+      + replacedSettings(on: outsiders, by: plan.edit) + repair.plan.warnings
       + progress.warnings + findings.warnings
     // Without steps of the members, those of the repair are all that happens.
     let steps =
@@ -119,6 +120,26 @@ struct ObservedRenumbering: UsesEditContext {
         "corosync restarts on \(list(outsiders.map { escaped($0) })) to rejoin the cluster"
       }
     return ["\(restart), as does Pacemaker if it is running or enabled"]
+  }
+
+  /// Returns a warning for each restarting node that runs other settings than the plan starts from.
+  private func replacedSettings(on outsiders: [String], by edit: PreparedEdit) -> [String] {
+    let running = KnownContents(survey).running()
+    return outsiders.compactMap { label in
+      guard let own = running.content(runBy: label)?.file ?? survey[label]?.file,
+        own.describesCluster
+      else { return nil }
+      // The plan has a table of the addresses, and lists what the request itself changes.
+      let requested = Set(edit.live.changes(to: edit.candidate).map(\.name))
+      let changes = own.changes(to: edit.candidate).filter { change in
+        let isAddress = change.name.hasSuffix("_addr")
+        let isVersion = change.name == ConfigurationPath.configVersion.names
+        return !isAddress && !isVersion && !requested.contains(change.name)
+      }
+      if changes.isEmpty { return nil }
+      return "\(escaped(label)) has other settings, which are replaced: "
+        + changes.map(PlanText.text).joined(separator: ", ")
+    }
   }
 
   // MARK: Running
