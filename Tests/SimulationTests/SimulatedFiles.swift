@@ -43,7 +43,10 @@ struct SimulatedFiles: FileSystem {
     _ name: String, _ path: FilePath, in pmxcfs: MemoryFileSystem, changes: Bool,
     _ body: (MemoryFileSystem) throws(FileSystemError) -> Value
   ) throws(FileSystemError) -> Value {
-    if program.world.state.withLock({ $0.isPmxcfsHung(program.node) }) {
+    let (isHung, answersReads) = program.world.state.withLock { state in
+      (state.isPmxcfsHung(program.node), state.site?.machines[program.node].doesHungPmxcfsAnswer)
+    }
+    if isHung, changes || answersReads != true {
       throw FileSystemError(call: name, path: path, errno: .timedOut)
     }
     guard changes else { return try body(pmxcfs) }

@@ -207,6 +207,8 @@ extension SimulatedProgram: MachineEnvironment {
     if isCorosyncStopped { throw NodeRefusal("corosync does not start") }
   }
 
+  func isUnwritable(_ path: String) -> Bool { false }
+
   func objection(
     to bytes: [UInt8], in state: StateDirectory, advice: (_ message: String) -> String?
   ) -> Objection? {

@@ -140,7 +140,7 @@ extension KnownLogMessages {
       rules: logging-value-unknown
     Can't open logfile '*' for reason:
       critical: the file cannot be opened for appending; the daemon does not start (exit status 7)
-      do: create its directory on this node; each node needs it
+      do: create its directory on this node, or make the file writable; each node needs it
     the * config parameter has been obsoleted
       warning: the old name still works
       do: use to_logfile for to_file and syslog_priority for syslog_level

@@ -122,8 +122,10 @@ extension KnownLogMessages {
     Configured algorithm differs in cluster | Algorithm returned error
       error: corosync-qnetd rejected this node: it still has its old connection, another cluster has
         the same name, or the nodes' quorum device settings differ
-      do: wait a minute. If it persists, check that all nodes have the same file, and run "systemctl
-        restart corosync-qdevice" on one node at a time
+      do: wait a minute. If it persists, see with "corosync-qnetd-tool -l" on the qnetd host if
+        another cluster has the same name; then give one of them another name or host. Otherwise
+        check that all nodes have the same file, and run "systemctl restart corosync-qdevice" on one
+        node at a time
     Received unexpected | Received message doesn't contain seq_number
     Received init reply message without | Received server error without error code
     Received echo reply message | Received node list reply message without

@@ -21,7 +21,7 @@ extension KnownLogMessages {
       warning: a packet was dropped because its source address is not in the nodelist, or does not
         match the links of this node
       do: look for a node that does not use its ringX_addr, a node with a different version of the
-        file, or another cluster on the same port
+        file, NAT between the nodes, or another cluster on the same port
       rules: address-shared
     possible MTU misconfiguration detected | This can be caused by this node interface MTU too big
     Aborting PMTUD process

@@ -1,10 +1,12 @@
 import CorosyncConf
+import CorosyncStore
 
 /// What becomes of the nodes that are not members during a change, and how they are brought back.
 ///
-/// The refusal, the plan and the result all print its ``task``. That follows from the two files, and
-/// not from ssh, so it is the same in all three, and can be carried out on a machine without power.
-struct MissedChange {
+/// The refusal, the plan and the result all print its ``task``, and so do `status` and `doctor` later.
+/// That follows from the two files, and not from ssh, so it is the same in all of them, and can be
+/// carried out on a machine without power.
+package struct MissedChange {
   /// What corosync does when it starts with the old file; the worst comes last.
   enum Fate: Comparable {
     case cannotDecrypt, reachesNoMember, joins, exits, stallsMembers
@@ -14,8 +16,11 @@ struct MissedChange {
   let fate: Fate
   private let isOfProxmox: Bool
 
+  /// True if the old file has a quorum device, whose unit starts corosync again after each exit.
+  private let hasDevice: Bool
+
   /// True unless the members have seen each of the nodes run the old file.
-  private let mayHaveOlderFile: Bool
+  private var mayHaveOlderFile: Bool
 
   /// Returns nil if no node misses the change.
   ///
@@ -33,6 +38,7 @@ struct MissedChange {
     self.nodes = nodes
     fate = worst
     self.isOfProxmox = isOfProxmox
+    hasDevice = old.quorum.device != nil
     let seenWithOldFile = state.members.filter { $0.configVersion ?? 0 == old.version }.map(\.id)
     mayHaveOlderFile = !ids.isSubset(of: seenWithOldFile)
   }
@@ -52,6 +58,7 @@ struct MissedChange {
       case .reachesNoMember: "reaches no member"
       case .joins: "joins with the old settings"
       case .exits where isOfProxmox: "exits, which can hang pmxcfs on all nodes"
+      case .exits where hasDevice: "exits, and corosync-qdevice starts it again and again"
       case .exits: "exits"
       case .stallsMembers: "reaches only some members, and can stall them all"
       }
@@ -72,10 +79,60 @@ struct MissedChange {
   }
 
   /// True if the members suffer from a start with the old file.
-  private var isHarmful: Bool { fate == .stallsMembers || (fate == .exits && isOfProxmox) }
+  private var isHarmful: Bool {
+    fate == .stallsMembers || (fate == .exits && (isOfProxmox || hasDevice))
+  }
 
   /// True if an earlier change that the nodes have missed may decide their fate.
   private var mayBeHarmful: Bool { mayHaveOlderFile && fate != .cannotDecrypt }
+}
+
+extension MissedChange {
+  /// A missed change as it is told later, while its nodes are still absent.
+  package struct Reminder: Codable, Hashable, Sendable {
+    let labels: [String]
+    package let consequence: String
+    package let instruction: String
+  }
+
+  /// Returns one reminder for each older file that absent nodes are known to have.
+  static func reminders(
+    running file: Configuration, in state: ClusterState, _ store: ConfigurationStore
+  ) -> [Reminder] {
+    let absent = file.nodes(awayFrom: state)
+    if absent.isEmpty { return [] }
+    // Without the journal, the members' own record of the versions is all that is known.
+    let entries = (try? store.entries()) ?? []
+    let nodesByVersion = Dictionary(grouping: absent) { node in
+      node.id.flatMap { lastVersion(of: $0.value, in: state, entries) } ?? file.version
+    }
+    return nodesByVersion.keys.filter { $0 < file.version }.sorted().compactMap { version in
+      let entry = entries.first { $0.change.oldVersion ?? "0" == "\(version)" }
+      let recorded = entry.flatMap { try? store.journal.oldBytes(of: $0.id) }
+      let labels = nodesByVersion[version, default: []].map(\.label)
+      guard let old = recorded.map({ Configuration(Document($0)) }) ?? file.withVersion(version),
+        var missed = MissedChange(
+          from: old, to: file, in: state, isOfProxmox: store.isOfProxmox,
+          besides: absent.map(\.label).filter { !labels.contains($0) })
+      else { return nil }
+      if recorded == nil { missed.mayHaveOlderFile = true }
+      return Reminder(
+        labels: labels, consequence: missed.consequence, instruction: missed.instruction)
+    }
+  }
+
+  /// Returns the `config_version` that an absent node ran last; nil if nothing shows that.
+  ///
+  /// corosync forgets that when it restarts. The journal then has the changes made without the node.
+  private static func lastVersion(
+    of node: NodeID, in state: ClusterState, _ newestFirst: [JournalEntry]
+  ) -> UInt64? {
+    if let member = state.members.first(where: { $0.id == node }) {
+      return member.configVersion ?? 0
+    }
+    let missed = newestFirst.prefix { $0.change.members?.contains(node.rawValue) == false }
+    return missed.last.map { $0.change.oldVersion.flatMap { UInt64($0) } ?? 0 }
+  }
 }
 
 extension MissedChange.Fate {

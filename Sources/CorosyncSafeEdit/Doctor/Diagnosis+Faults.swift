@@ -20,6 +20,7 @@ extension Diagnosis {
     for label in labels {
       findings += causes(on: label).map { Finding(node: label, cause: $0) }
     }
+    findings += missedChanges
     if let change = plan.awaitedChange {
       let isListed = findings.contains { $0.id == change.id }
       // `here` is nil if the report is not made for one machine, and names them all.
@@ -28,6 +29,20 @@ extension Diagnosis {
     }
     if let edit = findingOfEdit(explaining: findings) { findings.append(edit) }
     return askingForConfirmation(in: findings)
+  }
+
+  /// What to observe before the machines that have not answered are started.
+  ///
+  /// The machines that have answered need no reminder, because their files are known.
+  private var missedChanges: [Finding] {
+    let unanswered = Set(missing.filter { $0.node.map(survey.isMember) == false }.map(\.label))
+    let newest = machines.filter(\.runsOwnCluster).max { $0.runningVersion < $1.runningVersion }
+    let reminders = newest?.diagnostics?.missedChanges ?? []
+    return reminders.filter { !unanswered.isDisjoint(with: $0.labels) }.map { reminder in
+      let cause = Cause(
+        kind: .changeMissed, message: reminder.consequence, advice: reminder.instruction)
+      return Finding(node: nil, cause: cause, concerned: Set(reminder.labels))
+    }
   }
 
   /// The members that run different files, between which the user has to choose.

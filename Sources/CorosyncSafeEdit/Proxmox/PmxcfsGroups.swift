@@ -30,6 +30,14 @@ struct PmxcfsGroups {
   /// The nodes whose pmxcfs is connected to corosync, but gets no files.
   var unsynchronized: Set<NodeID> { ofStatus.subtracting(ofFiles) }
 
+  /// True for a line of its log after which pmxcfs fails until it is restarted.
+  ///
+  /// It may still join the group for some seconds at a time, so one look at that can miss the fault.
+  static func isOfLastingFailure(_ line: String) -> Bool {
+    ["commit transaction failed", "sqlite3_step failed", "serious internal error"]
+      .contains { line.contains($0) }
+  }
+
   /// Returns those of some members that stay ``unsynchronized``; throws if corosync can't be asked.
   static func unsynchronizedNodes(among members: Set<NodeID>) throws(Objection) -> Set<NodeID> {
     var suspects = members

@@ -39,6 +39,11 @@ package struct ClusterStatus {
   /// The reason not to restart corosync with the file, as one clause; nil if none is known.
   package private(set) var restartWarning: String?
 
+  /// What earlier changes have left for the user to observe or to do.
+  package private(set) var missedChanges: [MissedChange.Reminder] = []
+  package private(set) var forcedQuorum: ForcedQuorumWarning?
+  package private(set) var strandedGuests: [StrandedGuests] = []
+
   private let unfinishedWork: UnfinishedWork?
 
   private init(
@@ -72,6 +77,7 @@ package struct ClusterStatus {
     let loaded = isRunning ? try? editor.silentFinder.ownContent() : nil
     if let loaded { status.compareFile(with: loaded, pendingKeys: ownKeys) }
     try status.addVotes(of: loaded?.file ?? cluster.configuration, by: editor)
+    status.addReminders(running: loaded?.file ?? cluster.configuration, by: editor)
 
     let reportedRestarts = asksMembers ? try status.askOtherNodes(by: editor) : []
     status.restartNeeded = status.pendingRestarts.map(\.node) + reportedRestarts
@@ -106,6 +112,17 @@ package struct ClusterStatus {
     unloadedQuorumSettings = votes.settings.changesAtReload(
       of: QuorumSettings(cluster.configuration))
     cluster.runningVotes = votes
+  }
+
+  private mutating func addReminders(running file: Configuration, by editor: SafeEditor) {
+    guard let state = cluster.state else { return }
+    missedChanges = MissedChange.reminders(running: file, in: state, editor.store)
+    forcedQuorum = ForcedQuorumWarning(running: file, in: state)
+    if editor.store.isOfProxmox, state.quorum?.isQuorate == true,
+      let files = editor.localNode.host?.workloadFiles()
+    {
+      strandedGuests = StrandedGuests.all(besides: file, in: files)
+    }
   }
 
   /// Adds the reports of the other nodes; returns the labels of those that need a restart.

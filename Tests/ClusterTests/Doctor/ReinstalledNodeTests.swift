@@ -29,6 +29,36 @@ import Testing
     try lab.doctor(saying: "no problems found")
   }
 
+  @Test(.enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))
+  func `Pacemaker waits for certificates while another node is off`() throws {
+    let lab = try LabCluster.withSSH(["--qnetd", "--pacemaker"])
+    defer { lab.takeDown() }
+    try lab.require("corosync-edit qdevice setup qnetd --algorithm lms --yes")
+    try lab.require("systemctl stop pacemaker", on: "dos")
+    try lab.require(Self.reinstall + " && mkdir -p /etc/corosync/qdevice/net", on: "dos")
+    try lab.powerOff("tres")
+    let repair = try lab.require(
+      "corosync-edit doctor --fix --yes", status: 5, prints: "stays stopped, as does Pacemaker")
+    #expect(!repair.contains("failed") && !repair.contains("rejoin"), "\(repair)")
+    try lab.followHints(of: lab.doctor(saying: "without the vote of the quorum device"))
+    try lab.takeStep(of: lab.doctor(saying: "doctor --fix"))
+    try lab.require("corosync-quorumtool -s && systemctl is-active pacemaker", on: "dos")
+  }
+
+  @Test(.enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))
+  func `a third node makes the device unnecessary`() throws {
+    let lab = try LabCluster.withSSH(["--qnetd"])
+    defer { lab.takeDown() }
+    try lab.require("corosync-edit node remove tres --stop --with-files --yes")
+    try lab.require("corosync-edit qdevice setup qnetd --yes")
+    let result = try lab.require(
+      "corosync-edit node add tres --addr 10.10.0.3 --start --yes",
+      prints: "1 node can fail once the new node has joined and the device votes for it")
+    let task = try #require(result.firstMatch(of: /don't need, on this node: (.*)/), "\(result)")
+    try lab.require("\(task.1) --yes")
+    try lab.require("corosync-edit status", prints: "tolerates 1 node failure")
+  }
+
   @Test func `a missing plugin of libknet holds back the start`() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }

@@ -32,6 +32,12 @@ struct MissedChangeTests {
       in: state, isOfProxmox: isOfProxmox, besides: supplied)
   }
 
+  @Test func theUnitOfADeviceStartsTheNodeAgainAndAgain() throws {
+    let device = "quorum {\ndevice {\nmodel: net\n}\n}\n"
+    let task = try #require(missed(in: Self.old + device)).task
+    #expect(task.contains("again and again") && task.contains("keep its network unplugged"))
+  }
+
   @Test(arguments: [
     ("version: 2", "version: 2\ntoken: 5000", MissedChange.Fate.exits),
     ("aes256", "aes128", .cannotDecrypt),

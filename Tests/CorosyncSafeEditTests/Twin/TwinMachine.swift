@@ -147,6 +147,8 @@ struct TwinMachine: MachineEnvironment {
 
   func examine(logAge: Double) -> MachineState { report() }
 
+  func isUnwritable(_ path: String) -> Bool { false }
+
   func stateDirectory(at path: FilePath?) throws(StoreError) -> StateDirectory {
     try StateDirectory(ofThisUserAt: path ?? "/nonexistent")
   }

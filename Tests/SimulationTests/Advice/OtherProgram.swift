@@ -56,6 +56,11 @@ struct OtherProgram {
       guard let target = state.site?.machine(at: String(name), from: node),
         state.hasSSH(from: node, to: target)
       else { throw Errno.hostIsDown }
+      if words.contains(QdeviceStatusReader.certificateFolder) {
+        guard state.hasCertificates(node) else { throw Errno.noSuchFileOrDirectory }
+        state.site?.machines[target].hasCertificates = true
+        return
+      }
       for path in words.dropFirst().dropLast().map({ FilePath($0) }) {
         guard let bytes = state.nodes[node].files.bytes(at: path) else {
           throw Errno.noSuchFileOrDirectory

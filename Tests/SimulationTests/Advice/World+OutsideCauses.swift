@@ -56,7 +56,8 @@ extension World.State {
       return machines.contains { !$0.hasRoute(to: address) }
     // Only a machine that was not asked has a key, and the hint says to copy that first.
     case .lastKey: return true
-    case .cable, .interface, .filter, .nameServer, .hostName, .deviceHost, .fullDisk, .loss,
+    case .cable, .interface, .filter, .nameServer, .hostName, .deviceHost, .fullDisk, .logFile,
+      .loss,
       .guardsAtWork:
       return false
     // It stays until the advised restart.
@@ -115,6 +116,10 @@ extension World.State {
         nodes[node].diskFault = nil
       }
       return !full.isEmpty
+    case .logFile:
+      let affected = suspects.filter { site.machines[$0].hasUnwritableLog }
+      for node in affected { site.machines[node].hasUnwritableLog = false }
+      return !affected.isEmpty
     case .loss:
       let lossy = site.machines.indices.filter { site.machines[$0].losesMessages }
       for node in lossy { site.machines[node].losesMessages = false }

@@ -25,7 +25,13 @@ extension SimulatedProgram {
       diagnostics.readRecords(of: live)
     }
     if own.corosync.isRunning, let loaded = own.corosync.loaded {
-      diagnostics.readPingTimers(of: Configuration(Document(loaded.bytes)), on: self)
+      let file = Configuration(Document(loaded.bytes))
+      diagnostics.readPingTimers(of: file, on: self)
+      if own.corosync.members.count < loaded.votes.count,
+        let live = try? live(command: "corosync-edit doctor", needsCluster: true)
+      {
+        diagnostics.readMissedChanges(of: file, on: self, live.store)
+      }
     }
     state.diagnostics = .known(diagnostics)
     return state
@@ -42,7 +48,9 @@ extension World.State {
       proxmox: own.pmxcfs.map {
         PmxcfsState(isMounted: true, localProcess: nil, file: Data($0.content))
       })
-    if isPmxcfsHung(node) {
+    if isPmxcfsHung(node), site?.machines[node].doesHungPmxcfsAnswer == true {
+      diagnostics.proxmox?.hasLeftCluster = true
+    } else if isPmxcfsHung(node) {
       diagnostics.proxmox = PmxcfsState(isMounted: true, isDead: true, localProcess: nil)
     }
     if site?.machines[node].hasFullDisk == true {

@@ -71,6 +71,10 @@ struct Site {
     var hasFullDisk = false
     var isPmxcfsHung = false
 
+    /// True if that pmxcfs still answers reads, as it does after a failed write to its database.
+    var doesHungPmxcfsAnswer = false
+    var hasUnwritableLog = false
+
     /// True if its switch port drops bursts, so that large messages never arrive.
     var losesMessages = false
 
@@ -198,6 +202,11 @@ extension World.State {
     guard site != nil else { return nil }
     if bytes.hasWrongTotemVersion {
       return "parse error in config: This totem parser can only parse version 2 configurations."
+    }
+    if site?.machines[node].hasUnwritableLog == true {
+      return
+        "parse error in config: Can't open logfile '/var/log/corosync/corosync.log' for reason: "
+        + "Read-only file system (30)."
     }
     guard let loaded = load(bytes, on: node) else { return "parser error: Missing closing brace" }
     if let path = loaded.keyPath, nodes[node].files.bytes(at: path) == nil {

@@ -36,6 +36,11 @@ enum QuorumLostHazard: HazardRule {
         + (hasDeadDevice ? ", if necessary with the quorum device" : "")
     }
     if subject.old.nodes.count == 1, QuorumSettings(subject.new).needsTwoNode {
+      // Both halves of a Proxmox VE cluster with two_node could write to /etc/pve.
+      if subject.new.document.isOfProxmox == true {
+        return "\"pvecm add\" makes this change as the second node joins; if that has begun, "
+          + "override this, and quorum returns once corosync runs there"
+      }
       return
         "set \"two_node: 1\" in the quorum section when adding the second node, as \"corosync-edit "
         + "node add\" does"

@@ -42,6 +42,8 @@ struct RepairFactsReader {
       facts.keys[path] = key(at: path, after: lastVerified, isRunning: isRunning)
     }
 
+    facts.unwritableLogs = request.logPaths.sorted().filter(machine.isUnwritable)
+
     let resolver = request.isPreliminary ? machine.impatientResolver : machine.resolver
     if let resolver {
       addLookups(for: request, by: resolver, isRunning: isRunning, to: &facts)

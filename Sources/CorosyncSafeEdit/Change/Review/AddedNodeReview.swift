@@ -28,8 +28,14 @@ struct AddedNodeReview {
     if hasForeignCIBRisk, change.isOfRunningCluster { review = reviewOfCIBs(on: nodes) }
     let lastSteps = stepsToStart(pacemaker, puttingCIBAside: hasForeignCIBRisk)
     let otherTools = tasksInOtherTools()
+    let blank = blankMachines(among: nodes)
     review.shown.afterwards = nodes.flatMap { node in
       let name = escaped(node.label)
+      if blank.contains(node.label) {
+        let replacement: ShellCommand = "corosync-edit node replace \(node.label)"
+        let task = "give it the file and the key, and start it, on this node: \(here: replacement)"
+        return [Tasks([task], " for \(name)")]
+      }
       let firstSteps = [preparation(of: node), firewallStep(for: node)].compactMap(\.self)
       return [
         Tasks(firstSteps + stepsToCopyFiles + lastSteps, " on \(name)"),
@@ -89,6 +95,19 @@ extension AddedNodeReview {
 // MARK: A machine with corosync
 
 extension AddedNodeReview {
+  /// Returns the labels of the nodes whose machines are seen to have corosync, but no cluster's file.
+  ///
+  /// `node add` has an option of its own that starts a machine.
+  private func blankMachines(among nodes: [Node]) -> [String] {
+    guard change.isLoaded, change.work.newcomer == nil else { return [] }
+    return zip(nodes, machines(of: nodes)).compactMap { node, machine in
+      guard let machine, machine.hasCorosync, machine.fileFault == nil,
+        machine.configuration?.describesCluster != true, isName(node.label, of: machine.hostName)
+      else { return nil }
+      return node.label
+    }
+  }
+
   /// The first step on the machine; nil if a login has shown that it has the right host name.
   private func preparation(of node: Node) -> String? {
     guard let name = node.name?.value else { return "install corosync" }
@@ -158,11 +177,21 @@ extension AddedNodeReview {
 
   /// Returns the tasks for a node that a job has started.
   private func tasksAfterStart(of name: String) -> Tasks {
-    let device = file.quorum.device?.net.host.map { host in
-      "set up the quorum device for it, on this node: "
-        + "\(here: "corosync-edit qdevice setup \(host.value)")"
+    Tasks(tasksForDevice + tasksInOtherTools()(name), " for \(escaped(name))")
+  }
+
+  /// The steps after which a new node has as many votes as the others.
+  private var tasksForDevice: [String] {
+    guard let net = file.quorum.device?.net, let host = net.host?.value else { return [] }
+    let setup = "\(here: "corosync-edit qdevice setup \(host)")"
+    guard net.effectiveAlgorithm == "ffsplit", !file.nodes.count.isMultiple(of: 2) else {
+      return ["set up the quorum device for it, on this node: \(setup)"]
     }
-    return Tasks([device].compactMap(\.self) + tasksInOtherTools()(name), " for \(escaped(name))")
+    return [
+      "remove the quorum device, which \(file.nodes.count) nodes don't need, on this node: "
+        + "\(here: "corosync-edit qdevice remove --with-service")",
+      "  or, only if another node will follow, set it up for the new one: \(setup)",
+    ]
   }
 
   /// Reads the state of pcs, crmsh and csync2; returns their tasks for the name of a new node.

@@ -13,9 +13,9 @@ struct RemovedNodeReview {
     var review = ChangeReview()
     let nodes = change.removedNodes
     if nodes.isEmpty { return review }
-    if change.store.isOfProxmox { review.shown.notes = nodes.map(noteOnProxmox) }
+    if change.store.isOfProxmox { review.shown.notes = nodes.flatMap(notesOnProxmox) }
     if change.isForProxmox {
-      review.shown.afterwards = nodes.map(Self.tasksOnProxmox)
+      review.shown.afterwards = nodes.map(tasksOnProxmox)
     } else if !change.work.stopsRemovedNodes {
       let runsPacemaker = change.pacemaker()?.isRunning == true
       review.shown.afterwards = nodes.map { tasks(for: $0, runsPacemaker: runsPacemaker) }
@@ -54,27 +54,46 @@ struct RemovedNodeReview {
 
   // MARK: Proxmox VE
 
-  private func noteOnProxmox(about node: Node) -> String {
-    let name = escaped(node.label)
-    let guests =
-      "the guests of \(name) stay in /etc/pve/nodes/\(name): migrate those that you need first"
-    if let state = change.state {
-      guard LostNodeRemoval(of: [node], from: change.old, in: state)?.suitsPvecm == true else {
-        return guests
-      }
-    }
-    return "Proxmox's own command for this is \"\(PvecmCommand.delnode(node.label))\"; \(guests)"
+  /// Returns the guests of a node; nil if they can't be read.
+  private func guests(of node: Node) -> [ProxmoxGuest]? {
+    guard change.store.isOfProxmox, let files = change.files() else { return nil }
+    let guests = ProxmoxGuest.all(of: node.label, in: files)
+    return files.failures.isEmpty ? guests : nil
   }
 
-  private static func tasksOnProxmox(for node: Node) -> Tasks {
+  private func notesOnProxmox(about node: Node) -> [String] {
+    let name = escaped(node.label)
+    var notes: [String] = []
+    let suitsPvecm = change.state.map { state in
+      LostNodeRemoval(of: [node], from: change.old, in: state)?.suitsPvecm == true
+    }
+    if suitsPvecm != false {
+      notes.append("Proxmox's own command for this is \"\(PvecmCommand.delnode(node.label))\"")
+    }
+    // Only a member can migrate its guests; those of other nodes are taken over afterwards.
+    let isOffline = change.state.map { change.old.nodes(awayFrom: $0).contains { $0 === node } }
+    if isOffline != true, case let guests = guests(of: node), guests != [] {
+      let subject = guests?.names ?? "the guests of \(name)"
+      notes.append("\(subject) would stay in /etc/pve/nodes/\(name): migrate what you need first")
+    }
+    return notes
+  }
+
+  private func tasksOnProxmox(for node: Node) -> Tasks {
     let name = escaped(node.label)
     let separation = CommandPlace(name: node.label, shell: nil)
       .advice(toRun: "corosync-edit node remove \(node.label) --stop --with-files")
-    let steps = [
+    let isolation =
       "never power it on in this network with its old configuration: reinstall it, or to make it "
-        + "stand alone, \(separation)",
-      "after migrating its guests: remove /etc/pve/nodes/\(name)",
-    ]
-    return Tasks(steps, ", for \(name)")
+      + "stand alone, \(separation)"
+    let removal = "remove /etc/pve/nodes/\(name)"
+    let heir = change.new.node(change.state?.localNode) ?? change.new.nodes.first
+    guard let guests = guests(of: node), let heir else {
+      return Tasks([isolation, "after moving its guests: \(removal)"], ", for \(name)")
+    }
+    if guests.isEmpty { return Tasks([isolation, removal], ", for \(name)") }
+    let takeover = StrandedGuests(node: node.label, guests: guests).takeover(by: heir.label)
+    return Tasks(
+      [isolation, "it has \(guests.names); \(takeover)", "then \(removal)"], ", for \(name)")
   }
 }

@@ -98,7 +98,7 @@ extension Cause.Kind {
 
     // The network between the machines.
     case .addressOutdated: [.blocksJoin, .endedByMove]
-    case .portFiltered, .networkCut: [.blocksJoin, .ofNetwork]
+    case .addressRewritten, .portFiltered, .networkCut: [.blocksJoin, .ofNetwork]
     case .multicastLost: [.blocksJoin, .ofNetwork, .losesMessages]
 
     // Problems with which the cluster works badly.
@@ -115,7 +115,7 @@ extension Cause.Kind {
     case .hostNameDiffers, .pmxcfsNameOutdated, .managementAddressMissing: []
 
     // Votes.
-    case .noQuorumProvider, .pacemakerUnsettled: [.shared]
+    case .noQuorumProvider, .quorumForced, .pacemakerUnsettled: [.shared]
     case .deviceStopped: [.costsDeviceVote, .symptomOfMove]
     case .deviceHostAway: [.costsDeviceVote, .shared]
     case .deviceSilent: [.costsDeviceVote]
@@ -124,6 +124,8 @@ extension Cause.Kind {
     case .pacemakerStopped: [.symptomOfMove]
 
     // Problems that only matter later.
+    case .changeMissed: []
+    case .guestsStranded: [.shared]
     case .notAsked: [.explainsShortfall, .ofUnaskedMachine]
     case .checkFailed, .repairPending, .outsideService, .keyExposed, .clockWrong, .releaseOld,
       .notAtBoot,

@@ -55,6 +55,7 @@ package struct Cause: Sendable, Hashable {
 
     // The network between the machines.
     case addressOutdated = "address-outdated"
+    case addressRewritten = "address-rewritten"
     case portFiltered = "port-filtered"
     case multicastLost = "multicast-lost"
     case networkCut = "network-cut"
@@ -91,11 +92,14 @@ package struct Cause: Sendable, Hashable {
     case deviceSilent = "device-silent"
     case waitsForAll = "waits-for-all"
     case notQuorate = "not-quorate"
+    case quorumForced = "quorum-forced"
     case sbdMissing = "sbd-missing"
     case pacemakerStopped = "pacemaker-stopped"
     case pacemakerUnsettled = "pacemaker-unsettled"
 
     // Problems that only matter later.
+    case changeMissed = "change-missed"
+    case guestsStranded = "guests-stranded"
     case notAsked = "not-asked"
     case checkFailed = "check-failed"
     case repairPending = "repair-pending"
@@ -169,6 +173,9 @@ package struct Cause: Sendable, Hashable {
 
   /// True if the problem is that the move of a link is on record, and is not finished.
   var isOfRecordedMove = false
+
+  /// True if the problem is a machine that only a file lists which the members have not loaded.
+  var isOfUnloadedNode = false
 
   /// The unfinished work that is the problem; nil for other problems.
   var work: UnfinishedWork?

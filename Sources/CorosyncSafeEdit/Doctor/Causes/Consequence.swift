@@ -82,6 +82,7 @@ struct Consequence: Sendable {
     .init(kind(.bigFramesLost), of: kind(.mtuDiffers), .anywhere),
 
     .init(trait(.costsQuorum), of: { $0.bringsNodesBack }, .anywhere),
+    .init(kind(.quorumForced), of: { $0.bringsNodesBack }, .anywhere),
     .init(trait(.costsQuorum), of: kind(.pacemakerStuck), .sameMachine),
     .init({ $0.cure == .returnOfAbsentNodes }, of: trait(.ofNetwork), .anywhere),
     .init(kind(.repairPending), of: { $0.isRepairable && $0.kind != .repairPending }, .anywhere),

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 
 /// The check of the file with which corosync starts.
 enum ConfigurationFileCheck: MachineCheck {
@@ -48,11 +49,18 @@ enum ConfigurationFileCheck: MachineCheck {
     }
     let isExplained =
       !findings.isEmpty || hasBadNames || machine.hasOtherKey || KeyFileCheck.fault(machine) != nil
+      || WritableFolderCheck.check(machine).hasProblems
     if !isExplained, let refusal = machine.diagnostics?.refusal {
       let reason = refusal.isEmpty ? "" : ": \(escaped(refusal))"
-      return .problem(
-        .fileRefused, "corosync refuses \(machine.own) file\(reason)",
-        cure: .editLocalFile(on: machine.place))
+      let message = "corosync refuses \(machine.own) file\(reason)"
+      // If the members run this file, the fault is the machine's, and a repair would undo an edit.
+      guard let members = machine.target?.working,
+        !members.machines.contains(where: { $0.label == machine.place.name })
+      else {
+        return .problem(.fileRefused, message, cure: .editLocalFile(on: machine.place))
+      }
+      let advice = DaemonMessage.advice(for: refusal) ?? "correct that on the machine"
+      return .problem(.fileRefused, message, advice: advice)
     }
     if findings.isEmpty { return machine.diagnostics?.isFileUntested == true ? .skipped : .sound }
     let causes: [Cause] = findings.prefix(3).map { finding in

@@ -1,6 +1,7 @@
 import CorosyncConf
 import CorosyncReport
 import FoundationEssentials
+import SystemPackage
 
 /// The check of the quorum device, and of the connection to its host.
 enum DeviceCheck: MachineCheck {
@@ -13,9 +14,7 @@ enum DeviceCheck: MachineCheck {
     else { return .skipped }
     if let cause = unusableService(for: device, diagnostics, machine) { return .found([cause]) }
     if machine.state.lacksCertificates(for: device) {
-      return .problem(
-        .deviceStopped, "corosync-qdevice has no certificates, so the device is not voting",
-        cure: .setUpDevice(host: device.net.host?.value, on: machine.place))
+      return .found([missingCertificates(for: device, machine)])
     }
     // The vote means nothing if a repair will start corosync anew, or if it runs the example.
     guard let vote = machine.state.quorum?.device, !machine.steps.startsCorosync,
@@ -35,6 +34,31 @@ enum DeviceCheck: MachineCheck {
     case .missing: return stoppedService(diagnostics, machine)
     case .withheld: return withheldVote(of: device, diagnostics, machine)
     }
+  }
+
+  /// Returns the cause with the way to get certificates.
+  ///
+  /// A setup makes new ones, and so needs all nodes. Otherwise those of a member will do, because
+  /// all nodes of a cluster have the same.
+  private static func missingCertificates(for device: QuorumDevice, _ machine: MachineCheckInput)
+    -> Cause
+  {
+    var cause = Cause(
+      kind: .deviceStopped,
+      message: "corosync-qdevice has no certificates, so the device is not voting")
+    let source = machine.others.first { $0.isQuorate && $0.state.quorum?.device == .cast }
+    let members = source?.memberIDs ?? []
+    // Only a member has proved with the cluster's key that it is the node.
+    let isMember = machine.state.nodeID.map(members.contains) ?? false
+    guard let source, isMember, members != machine.configuration?.nodeIDs else {
+      cause.cure = .setUpDevice(host: device.net.host?.value, on: machine.place)
+      return cause
+    }
+    let folder = FilePath(QdeviceStatusReader.certificateFolder)
+    let target = "\(machine.place.name):\(folder.removingLastComponent())"
+    cause.commands = ["scp -rp \(folder.string) \(target)"]
+    cause.place = source.label
+    return cause
   }
 
   /// Returns the cause if corosync-qdevice is masked or not installed, so that no start would work.

@@ -1,5 +1,6 @@
 import CorosyncConf
 import FoundationEssentials
+import SystemPackage
 
 /// A machine as the checks see it: with the file and the key that the plan has chosen.
 ///
@@ -8,6 +9,9 @@ import FoundationEssentials
 struct MachineCheckInput {
   let state: MachineState
   let place: CommandPlace
+
+  /// The members and votes as its corosync sees them; nil if that has not answered.
+  let clusterState: ClusterState?
   let others: [SurveyedMachine]
 
   /// The nodes that ssh has failed to reach.
@@ -71,6 +75,9 @@ struct MachineCheckInput {
   /// The addresses of host names as the machine resolves them; nil if they are unknown.
   let names: [String: [String]]?
 
+  /// The log file of the ``configuration`` if the machine can't write to it; otherwise nil.
+  let unwritableLog: String?
+
   /// The files in its journal.
   let formerFiles: [Data]
 
@@ -81,6 +88,7 @@ struct MachineCheckInput {
     qnetdFailures = survey.qnetdFailures
     self.isHere = isHere
     place = machine.place
+    clusterState = machine.clusterState
 
     // The plan leaves out a machine that could be read only in part.
     let isPlanned = survey[machine.label] != nil
@@ -114,6 +122,8 @@ struct MachineCheckInput {
 
     let release = machine.diagnostics?.release.flatMap { Release($0) } ?? .newest
     configuration = hasOtherFile ? chosen : state.configuration(for: release)
+    let log = configuration.flatMap { DaemonLogReader.file($0.logging.settings)?.string }
+    unwritableLog = machine.facts.unwritableLogs.first { $0 == log }
     hasSilencedDevice = configuration.map(machine.hasSilencedDevice(in:)) ?? false
     let facts = state.facts(names: names)
     node = configuration.flatMap { facts.node(in: $0) ?? $0.node(machine.state.nodeID) }

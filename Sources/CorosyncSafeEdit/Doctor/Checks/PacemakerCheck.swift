@@ -23,6 +23,12 @@ enum PacemakerCheck: MachineCheck {
         .pacemakerStopped, "an earlier repair has left Pacemaker stopped")
       return .found([cause])
     }
+    // A node that lacks quorum for want of certificates gets Pacemaker from the next repair.
+    if machine.state.cluster?.isQuorate == false, let device = machine.configuration?.quorum.device,
+      machine.state.lacksCertificates(for: device)
+    {
+      return .skipped
+    }
     if machine.isPacemakerHeldBack, machine.state.cluster != nil {
       return .problem(
         .pacemakerStopped, "Pacemaker is stopped, because it would fence absent nodes",

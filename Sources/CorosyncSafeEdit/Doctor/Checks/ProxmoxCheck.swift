@@ -44,7 +44,9 @@ enum ProxmoxCheck: MachineCheck {
     guard let absence = proxmox.absence else {
       let ofIdentity =
         wrongName(machine, proxmox) ?? hostNameFault ?? wrongAddress(machine, proxmox)
-      return .found([ofIdentity].compactMap(\.self) + fileFaults(machine, proxmox))
+      // With another host name, the directory of the node's new name is no stranger's.
+      let guests = ofIdentity == nil ? strandedGuests(machine) : []
+      return .found([ofIdentity].compactMap(\.self) + fileFaults(machine, proxmox) + guests)
     }
     func problem(_ kind: Cause.Kind, starting commands: [ShellCommand]) -> CausesOrSkipped {
       let commands = diagnostics.unmasking("pve-cluster") + commands
@@ -157,6 +159,19 @@ enum ProxmoxCheck: MachineCheck {
         kind: .sharedFileUnreadable, message: $0,
         cure: .editClusterFile(on: machine.place))
     }
+  }
+
+  /// Returns one note for the guests of all former nodes.
+  private static func strandedGuests(_ machine: MachineCheckInput) -> [Cause] {
+    // Without quorum, the files are old and can't be moved.
+    guard machine.state.quorum?.isQuorate == true, machine.isUpToDate, let heir = machine.node,
+      let all = machine.diagnostics?.strandedGuests, !all.isEmpty
+    else { return [] }
+    return [
+      Cause(
+        kind: .guestsStranded, message: all.map(\.message).joined(separator: "; "),
+        details: all.map { $0.takeover(by: heir.label) }, isNote: true)
+    ]
   }
 
   /// Returns the cause if pmxcfs can't start with the host name.

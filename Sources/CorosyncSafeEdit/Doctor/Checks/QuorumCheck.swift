@@ -8,8 +8,17 @@ enum QuorumCheck: MachineCheck {
     guard machine.diagnostics != nil, machine.state.cluster != nil else { return .skipped }
     guard let quorum = machine.state.quorum else { return .found([missingProvider(machine)]) }
     guard quorum.isQuorate else { return .found([lackOfQuorum(quorum, on: machine)]) }
-    guard let stale = staleMembership(machine) else { return .sound }
-    return .found([stale])
+    guard let cause = staleMembership(machine) ?? forcedQuorum(machine) else { return .sound }
+    return .found([cause])
+  }
+
+  private static func forcedQuorum(_ machine: MachineCheckInput) -> Cause? {
+    guard machine.isUpToDate, let file = machine.configuration, let state = machine.clusterState,
+      ForcedQuorumWarning(running: file, in: state) != nil
+    else { return nil }
+    return Cause(
+      kind: .quorumForced, message: ForcedQuorumWarning.message,
+      advice: "don't reload corosync before the absent machines are back, or removed")
   }
 
   private static func lackOfQuorum(
@@ -34,6 +43,15 @@ enum QuorumCheck: MachineCheck {
     }
     let votes =
       "\(counted(quorum.totalVotes, "vote")) of \(quorum.expectedVotes), and needs \(quorum.quorum)"
+    let isBesideQuorateMember = quorateOthers.contains { other in
+      other.state.cluster?.members == machine.state.cluster?.members
+    }
+    if isBesideQuorateMember, quorum.device != .cast, machine.configuration?.quorum.device != nil {
+      return Cause(
+        kind: .notQuorate,
+        message: "without the vote of the quorum device, it has \(votes)\(proxmoxClause)",
+        advice: "restore the vote of the quorum device")
+    }
     if !quorateOthers.isEmpty {
       return Cause(
         kind: .notQuorate, message: "\(machine.own) partition has \(votes)\(proxmoxClause)",

@@ -5,6 +5,14 @@ enum WritableFolderCheck: MachineCheck {
   static let subject = "disk"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
+    let ofFolders = checkFolders(machine)
+    guard !ofFolders.hasProblems, let log = machine.unwritableLog else { return ofFolders }
+    return .problem(
+      .folderReadOnly, "\(redacted(log)) can't be written, but corosync logs to it",
+      advice: "make that file writable, or move it away")
+  }
+
+  private static func checkFolders(_ machine: MachineCheckInput) -> CausesOrSkipped {
     guard var faults = machine.diagnostics?.folderFaults else { return .skipped }
     if machine.steps.replacedFile != nil {
       // The machine has looked at the folders of its own file, and the new one may name others.

@@ -15,7 +15,7 @@ struct LinkFaultText {
   private var cause: Cause {
     switch fault.kind {
     case .cut: cut
-    case .blocked: blockedPort
+    case .blocked: rewrittenAddress ?? blockedPort
     case .loss: Cause(kind: .packetLoss, message: "\(subject) \(lossText)", advice: partsToCheck)
     case .flapping:
       Cause(kind: .linkFlapping, message: "\(subject) \(flapText)", advice: partsToCheck)
@@ -192,6 +192,25 @@ struct LinkFaultText {
     case (.between(let near, let far), nil): between(near, far)
     case (.everywhere, _): "between all nodes"
     }
+  }
+
+  /// The cause if a node rejects packets from an address that no node has; otherwise nil.
+  ///
+  /// The packets arrive then, so their port is open.
+  private var rewrittenAddress: Cause? {
+    let own = network.nodes.flatMap(\.interfaces).flatMap(\.addresses).compactMap(\.address)
+    let listed = network.paths.compactMap { $0.remoteAddress.flatMap { IPAddress($0) } }
+    for node in ends {
+      let senders = node.repeatedLogLines.compactMap(\.rejectedSender)
+      guard let sender = senders.first(where: { !(own + listed).contains($0) }) else { continue }
+      return Cause(
+        kind: .addressRewritten,
+        message: "\(subject) is down, and \(node.name) rejects packets from \(sender), which is "
+          + "the address of no node",
+        advice: "exempt corosync's packets from NAT on the router with that address; if there is "
+          + "none, look for a filter between the nodes")
+    }
+    return nil
   }
 
   private var blockedPort: Cause {

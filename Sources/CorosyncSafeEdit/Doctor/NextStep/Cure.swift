@@ -76,6 +76,9 @@ enum Cure: Sendable, Hashable {
   /// A removed node returns to a cluster that has gone on without it.
   case joinSurvivor(FormerNode, on: CommandPlace)
   case removeNode(with: ShellCommand, on: CommandPlace)
+
+  /// A listed machine whose files were put aside gets new ones, or leaves the nodelist.
+  case replaceNode(String, orRemoveWith: ShellCommand, on: CommandPlace)
   case separateNode(String, on: CommandPlace)
 
   /// The only node takes the new host name; if corosync is stopped, by setting these keys.

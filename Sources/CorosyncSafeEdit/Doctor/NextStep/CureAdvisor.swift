@@ -39,6 +39,12 @@ enum CureAdvisor {
       [AdvisedStep(.standalone, command(toAdd: node)).on(place)]
     case .removeNode(let command, let place):
       [AdvisedStep(.nodelist, command, purpose: "to leave it out").on(place)]
+    case .replaceNode(let name, let removal, let place):
+      [
+        AdvisedStep(.nodelist, "corosync-edit node replace \(name)", purpose: "to bring it back")
+          .on(place)
+      ]
+        + steps(for: .removeNode(with: removal, on: place))
     case .separateNode(let name, let place):
       [AdvisedStep(.standalone, Cause.separation(of: name)).on(place)]
     case .renameOnlyNode(let old, let new, let settings, let place):

@@ -11,6 +11,13 @@ extension NextStepChooser {
     guard diagnosis.isPlanKnown else {
       return .accepted(.run(AdvisedStep(.repair, Cause.repair)), solving: repairable)
     }
+    // A repair would discard the edit that adds this machine, and only a member can offer to keep it.
+    if let desk, plan.exclusions[desk]?.isOfUnloadedNode == true, !diagnosis.edits.isEmpty,
+      let member = plan.target?.working?.machines.first
+    {
+      let step = AdvisedStep(.standalone, "corosync-edit doctor").on(member.place)
+      return .accepted(.run(step), solving: repairable + causes(where: \.isOfUnloadedNode))
+    }
     if let question = plan.question { return choice(for: question) }
     guard plan.hasWork else { return .heldBack() }
 
@@ -48,6 +55,10 @@ extension NextStepChooser {
 
   private func wouldFail(_ steps: RepairPlan.MachineSteps) -> Bool {
     if steps.startsCorosync, failsToStart(on: steps.label) { return true }
+    // The repair runs `corosync -t` before it starts a daemon.
+    let keepsFiles = steps.replacedFile == nil && !steps.replacesKey
+    let isRefused = survey[steps.label]?.diagnostics?.refusal != nil
+    if steps.startsCorosync, keepsFiles, isRefused { return true }
     return isCutOff(steps)
   }
 

@@ -134,7 +134,17 @@ struct NextStepChooser {
       let absent = diagnosis.missing.compactMap(\.node).filter { !survey.isMember($0) }.map(\.label)
       let steps = try MoveAdvisor(move: move, survey: survey).steps(at: desk)
         .map { $0.leavingBehind(absent) }
-      return .accepted(.offering(steps), solving: ofLink.filter { $0.cure == .move })
+      let solved = ofLink.filter { $0.cure == .move }
+      guard move.hasStaleNames else { return .accepted(.offering(steps), solving: solved) }
+      // This move writes addresses in place of the names, which would still lead nowhere.
+      let alternatives = steps.map { step in
+        var step = step.seen(from: desk)
+        step.purpose = ["to give up the host names instead", step.purpose].compactMap(\.self)
+          .joined(separator: ", ")
+        return step
+      }
+      if mustWait(.offering(steps)) { return .heldBack() }
+      return .replaceable([], by: alternatives, solving: solved)
     } catch {
       return .heldBack(error.reasons)
     }
@@ -143,7 +153,7 @@ struct NextStepChooser {
   /// True if a listed filter drops a link's packets; the link keeps its port in a move.
   private func isPortBlocked(on link: LinkNumber) -> Bool {
     diagnosis.network.blockedLinks.contains(link)
-      && faults.contains { $0.cause.kind == .portFiltered }
+      && faults.contains { [.portFiltered, .addressRewritten].contains($0.cause.kind) }
   }
 
   // MARK: Steps that the checks have named

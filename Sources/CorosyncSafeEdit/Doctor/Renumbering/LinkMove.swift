@@ -22,6 +22,9 @@ struct LinkMove {
   /// True if the host names in the file resolve to the new addresses on all machines.
   var followsNames = false
 
+  /// True if the file has host names for the moved nodes, which still resolve to the old addresses.
+  var hasStaleNames = false
+
   /// The machines whose daemons still run the old addresses, if their files differ only in these.
   var outdatedDaemons: [String] = []
 

@@ -22,6 +22,19 @@ struct LinkMoveFinder {
   /// Returns nil if no node has moved, or if nothing shows where to.
   func move() -> LinkMove? {
     let moved = locations.filter { $0.link == link }.compactMap(movedNode)
+    guard var move = move(of: moved) else { return nil }
+    let stale = moved.filter { $0.location.isName && $0.location.agreedAddress == $0.oldAddress }
+    guard stale.count == moved.count, move.networks.count < 2 else { return move }
+    move.hasStaleNames = true
+    move.problem = stale.map { entry in
+      let new = move.targets[entry.location.node].map { "now has \($0)" } ?? "has left it"
+      return "the host name \"\(redacted(entry.location.written))\" resolves to the old address "
+        + "\(entry.oldAddress), but \(escaped(entry.node.label)) \(new)"
+    }.joined(separator: "; ")
+    return move
+  }
+
+  private func move(of moved: [MovedNode]) -> LinkMove? {
     if moved.isEmpty { return nil }
     // A move either gives each node its own address, or gives the link another network.
     let ofSingleNodes = moveOfSingleNodes(moved)

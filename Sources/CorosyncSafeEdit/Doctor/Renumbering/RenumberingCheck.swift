@@ -49,7 +49,9 @@ struct RenumberingCheck {
     return recorded
       + moves.map { move in
         let cause = Cause(
-          kind: .networkRenumbered, message: move.problem, cure: .move, link: move.link)
+          kind: .networkRenumbered, message: move.problem,
+          advice: move.hasStaleNames ? "correct /etc/hosts on all nodes, or DNS" : nil, cure: .move,
+          link: move.link)
         let concerned = Set(move.labels + move.outdatedDaemons)
         return DoctorReport.Finding(node: nil, cause: cause, concerned: concerned)
       }

@@ -134,6 +134,21 @@ struct MachineStepPlanner {
     }
     steps.putsPacemakerAside = steps.startsCorosync && hasForeignCIB(machine)
     steps.startedServices = services(toStartOn: machine, steps)
+    if lacksVotesForQuorum(machine), steps.startedServices.contains(.pacemaker) {
+      steps.startedServices.removeAll { $0 == .pacemaker }
+      // Without a start of corosync, the record of an earlier repair has Pacemaker already.
+      if steps.startsCorosync { steps.deferredServices = [.pacemaker] }
+    }
+  }
+
+  /// True if a machine will have no quorum, because it can't get the vote of the quorum device.
+  private func lacksVotesForQuorum(_ machine: SurveyedMachine) -> Bool {
+    guard let device = file.quorum.device, machine.state.lacksCertificates(for: device) else {
+      return false
+    }
+    let joining = machines.compactMap { $0.node(in: file)?.id?.value }
+    let members = (target.working?.ids ?? []).union(joining)
+    return !QuorumSettings(file).canBeQuorate(members, withDevice: false)
   }
 
   /// Stops what a restart would stop, and leaves the starts to a later repair.
@@ -207,9 +222,14 @@ struct MachineStepPlanner {
     guard let device = file.quorum.device, machine.state.lacksCertificates(for: device) else {
       return []
     }
+    let waits = lacksVotesForQuorum(machine) && shouldRunPacemaker(machine)
+    // The setup needs all nodes; otherwise the result names the way to copy the certificates.
+    let setup = CureAdvisor.commandToSetUpDevice(on: device.net.host?.value)
+    let isComplete = machines.count == file.nodes.count
     return [
-      "corosync-qdevice has no certificates on \(escaped(machine.label)), and stays stopped; "
-        + "afterwards, run: \(here: CureAdvisor.commandToSetUpDevice(on: device.net.host?.value))"
+      "corosync-qdevice has no certificates on \(escaped(machine.label)), and stays stopped"
+        + (waits ? ", as does Pacemaker" : "")
+        + (isComplete ? "; afterwards, run: \(here: setup)" : "")
     ]
   }
 

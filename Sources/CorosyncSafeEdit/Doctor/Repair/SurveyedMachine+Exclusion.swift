@@ -90,6 +90,8 @@ extension SurveyedMachine {
     if kinship == .separated {
       if isOfProxmox {
         cause.details = ["it can come back with \"pvecm add\" only after its removal"]
+      } else if state.hasCorosync, let name = node.nameOrID {
+        cause.cure = target.cureOnMember { .replaceNode(name, orRemoveWith: command, on: $0) }
       }
       return cause
     }
@@ -144,11 +146,13 @@ extension SurveyedMachine {
         advice: "if it is a node, restore its host name and address")
     }
     guard let node = node(in: own) else { return nil }
-    if own.version > target.file.version {
+    let isFileOfMembers = target.working?.machines.allSatisfy { $0.state.bytes == state.bytes }
+    if own.version > target.file.version || isFileOfMembers == true {
       return Cause(
         kind: .nodeUnknown,
         message: "it is a node only in an edit that the members have not loaded",
-        advice: "apply that edit on a member")
+        advice: "correct or apply that edit on \(target.working?.names ?? "a member")",
+        isOfUnloadedNode: true)
     }
     let name = escaped(node.nameOrID ?? node.label)
     let message = "node \"\(name)\" is no longer in the nodelist, and is left alone"

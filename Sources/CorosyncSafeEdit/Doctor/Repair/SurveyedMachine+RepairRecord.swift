@@ -37,7 +37,9 @@ extension SurveyedMachine {
 extension RepairRecord.NetworkFault {
   /// Returns nil for a finding that a survey makes without the daemon too.
   init?(_ finding: DoctorReport.Finding) {
-    guard [.portFiltered, .networkCut].contains(finding.cause.kind) else { return nil }
+    guard [.portFiltered, .addressRewritten, .networkCut].contains(finding.cause.kind) else {
+      return nil
+    }
     self.init(
       isClosedPort: finding.cause.kind == .portFiltered, message: finding.cause.message,
       remedy: finding.remedy)

@@ -41,9 +41,23 @@ extension MachineDiagnostics {
     }
     if let loaded, let daemon = RealMachineEnvironment().daemon {
       readPingTimers(of: loaded, on: daemon)
+      let hasAbsentNodes = machine.cluster?.members.count != loaded.nodes.count
+      if hasAbsentNodes, let live { readMissedChanges(of: loaded, on: daemon, live.store) }
     }
     boundPorts = ProgramOnPort.portsOfCorosync
     readPmxcfsMembership(of: machine)
+    if let loaded, proxmox?.file != nil, proxmox?.absence == nil {
+      strandedGuests = StrandedGuests.all(besides: loaded, in: WorkloadFileReader())
+    }
+  }
+
+  mutating func readMissedChanges(
+    of file: Configuration, on daemon: any ClusterRuntime, _ store: ConfigurationStore
+  ) {
+    let state = read(for: QuorumCheck.self) {
+      try daemon.state(within: LocalDaemonProcess.askLimit)
+    }
+    missedChanges = state.map { MissedChange.reminders(running: file, in: $0, store) } ?? []
   }
 
   mutating func readPingTimers(of file: Configuration, on daemon: any ClusterRuntime) {
@@ -61,6 +75,12 @@ extension MachineDiagnostics {
     proxmox?.awaitJoin { MachineState.here().cluster?.isQuorate == true }
     let seemsToBeInCluster = proxmox != nil && proxmox?.absence == nil
     guard seemsToBeInCluster, let node = machine.nodeID else { return }
+    if logged[SystemService.pveCluster.name]?.contains(where: PmxcfsGroups.isOfLastingFailure)
+      == true
+    {
+      proxmox?.hasLeftCluster = true
+      return
+    }
     let left = read(for: ProxmoxCheck.self) { try PmxcfsGroups.unsynchronizedNodes(among: [node]) }
     proxmox?.hasLeftCluster = left?.contains(node)
     if proxmox?.hasLeftCluster == true { proxmox?.allowForMembership() }

@@ -18,9 +18,11 @@ extension SurveyedMachine {
   {
     if isSeparated { return .separated }
     guard let own = configurations.first, let (other, file) = reference else { return .blank }
-    guard own.isOfSameCluster(as: file) else { return .foreign }
-    if let key = key(for: own), key.checksum == other.key(for: file)?.checksum { return .own }
     let hasClusterName = own.totem.clusterName?.value == file.totem.clusterName?.value
+    // The first node of a cluster runs alone until it has loaded the file that lists a second one.
+    let hasSameFile = hasClusterName && self.file?.isOfSameCluster(as: file) == true
+    guard own.isOfSameCluster(as: file) || hasSameFile else { return .foreign }
+    if let key = key(for: own), key.checksum == other.key(for: file)?.checksum { return .own }
     if file.keyPath != nil {
       // A test cluster may have the names of the real one, or its private addresses, but not both.
       return hasClusterName && sharesAddresses(with: other, having: file) ? .own : .foreign

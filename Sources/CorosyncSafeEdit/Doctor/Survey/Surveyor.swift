@@ -246,13 +246,16 @@ final class Surveyor {
     }
   }
 
-  /// Adds the key files, host names and addresses of the cluster; returns true if some are new.
+  /// Adds the key files, log files, host names and addresses of the cluster; returns true if some are new.
   @discardableResult
   private func extendRequest() -> Bool {
     let before = request
     let files = roster.files
     for file in files {
       if let path = file.keyPath { request.keyPaths.insert(path) }
+      if let log = DaemonLogReader.file(file.logging.settings) {
+        request.logPaths.insert(log.string)
+      }
       request.hostNames.formUnion(
         file.nodes.flatMap(\.addresses.texts).filter { IPAddress($0) == nil })
     }

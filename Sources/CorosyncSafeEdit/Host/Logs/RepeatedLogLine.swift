@@ -18,6 +18,14 @@ struct RepeatedLogLine: Codable, Sendable, Hashable {
 
   private static func pattern(of text: String) -> String { text.filter { !$0.isNumber } }
 
+  /// The source address of a packet that corosync has rejected for it; nil for other lines.
+  var rejectedSender: IPAddress? {
+    text.firstMatch(of: /Packet rejected from \[?([\da-fA-F.:]+)/).flatMap { match in
+      // Some releases add the port.
+      IPAddress(String(match.1)) ?? IPAddress(String(match.1.replacing(/:\d+$/, with: "")))
+    }
+  }
+
   /// Returns the lines that the corosync of this machine repeats most.
   static func here(_ settings: LogSettings, hidingSecretsOf file: Configuration?) -> [Self] {
     let since = LocalDateTime(seconds: LocalDateTime.now.seconds - window)

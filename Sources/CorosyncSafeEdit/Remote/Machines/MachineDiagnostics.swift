@@ -152,6 +152,12 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   /// They are asked only where Pacemaker runs without quorum.
   var hasHadQuorum: Bool?
 
+  /// The changes that the nodes which it does not see have missed.
+  var missedChanges: [MissedChange.Reminder] = []
+
+  /// Empty on other machines than those of Proxmox VE.
+  var strandedGuests: [StrandedGuests] = []
+
   /// The time at which the request arrived, in seconds since 1970.
   ///
   /// All machines get it at once, so the differences between these times are those of the clocks.

@@ -20,6 +20,9 @@ protocol MachineEnvironment: Sendable {
   /// Finds a file, by default that of the running corosync, with the daemon that uses it.
   func live(path: String?, state: FilePath?, command: String) throws(StoreError) -> StoreAndDaemon
 
+  /// True if a file exists, and not even root can write to it.
+  func isUnwritable(_ path: String) -> Bool
+
   // MARK: The network, and other machines
 
   /// The addresses of the machine's network interfaces.

@@ -6,6 +6,10 @@ import SystemPackage
 
 /// The machine on which this program runs.
 struct RealMachineEnvironment: MachineEnvironment {
+  func isUnwritable(_ path: String) -> Bool {
+    access(path, W_OK) != 0 && [EROFS, EPERM].contains(errno)
+  }
+
   var clock: any StoreClock { SystemClock() }
   var addresses: [IPAddress] { NetworkInterface.addresses() }
   var network: any MachineNetwork { KernelNetwork() }

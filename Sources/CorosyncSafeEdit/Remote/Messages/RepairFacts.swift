@@ -2,9 +2,10 @@ import FoundationEssentials
 
 /// What a repair has to know about a machine besides its ``MachineState``.
 struct RepairFacts: Codable, Hashable, Sendable {
-  /// The key files and host names that occur in the files of the cluster.
+  /// The key files, log files and host names that occur in the files of the cluster.
   struct Request: Codable, Hashable, Sendable {
     var keyPaths: Set<String> = []
+    var logPaths: Set<String> = []
     var hostNames: Set<String> = []
 
     /// The `Configuration.nodeIdentifiers` of the files.
@@ -77,6 +78,9 @@ struct RepairFacts: Codable, Hashable, Sendable {
 
   /// Those of the requested key files that corosync could use, by their paths.
   var keys: [String: Key] = [:]
+
+  /// Those of the requested log files that exist, and that corosync could not open.
+  var unwritableLogs: [String] = []
 
   /// The addresses of the requested host names.
   var names: [String: [String]] = [:]

@@ -88,7 +88,22 @@ extension ClusterStatus {
     if let command = cluster.configuration.doctorCommand(for: running.state) {
       lines.append("hint: to find the cause: \(command)")
     }
+    return lines + reminders(running)
+  }
+
+  private func reminders(_ running: RunningCluster) -> [String] {
+    var lines: [String] = []
+    if let forcedQuorum {
+      lines.append("warning: \(ForcedQuorumWarning.message)")
+      if let removal = forcedQuorum.removal {
+        let purpose = "\(removal.condition), \(LostNodeRemoval.lastingQuorum)"
+        lines.append(hintLine("\(purpose): \(here: removal.command)"))
+      }
+    }
+    lines += missedChanges.flatMap { ["warning: \($0.consequence)", hintLine($0.instruction)] }
+    guard let heir = cluster.configuration.node(running.state.localNode) else { return lines }
     return lines
+      + strandedGuests.flatMap { ["note: \($0.message)", hintLine($0.takeover(by: heir.label))] }
   }
 
   private var linesOnPendingRestarts: [String] {

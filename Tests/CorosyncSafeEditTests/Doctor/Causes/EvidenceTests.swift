@@ -80,6 +80,23 @@ struct EvidenceTests {
     #expect(commands == (isDue ? ["corosync-edit restart --all"] : []), "\(text)")
   }
 
+  @Test func `a duplicate nodeid at the qnetd host may be a cluster of the same name`() {
+    var answers = Answers()
+    let device = "quorum {\ndevice {\nmodel: net\nnet {\nhost: 10.0.0.9\nalgorithm: lms\n}\n}\n}\n"
+    for id: UInt32 in 1...3 {
+      var machine = DoctorTests.state(id, file: Data((TwinBench.old + device).utf8))
+      machine.quorum = .init(
+        isQuorate: true, totalVotes: 3, expectedVotes: 5, quorum: 3, device: .withheld)
+      machine.deviceHost = .accepted
+      machine.logged["corosync-qdevice"] = [
+        "Received init reply message with error code 18.",
+        "Duplicate node id may be result of server not yet accepted this node disconnect.",
+      ]
+      answers.states[id] = machine
+    }
+    #expect(text(of: answers.report).contains("if another cluster has the same name"))
+  }
+
   @Test func `no restart of all nodes is offered while a node may have quorum`() {
     var answers = stuckNodes(for: 90)
     answers.states[3] = nil

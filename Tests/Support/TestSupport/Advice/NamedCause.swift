@@ -12,7 +12,7 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
 
     /// Nothing answers at the addresses of a machine.
     case silence
-    case hostName, deviceHost, fullDisk
+    case hostName, deviceHost, fullDisk, logFile
 
     /// Messages of corosync have to be sent again.
     case loss
@@ -67,13 +67,15 @@ public struct NamedCause: Hashable, Sendable, CustomStringConvertible {
     ("are lost on link", .path), ("receives nothing", .path), ("nothing that ", .path),
     (" is split, ", .path), ("no node can reach", .path), ("reaches some members", .path),
     ("no response from", .silence), ("ssh failed", .ssh), ("corosync-keygen", .lastKey),
-    ("no space is left", .fullDisk), ("messages are being lost", .loss),
+    ("no space is left", .fullDisk), ("Can't open logfile", .logFile),
+    ("messages are being lost", .loss),
     ("ask again in a few minutes", .guardsAtWork),
   ]
 
   /// The words of the kinds that count besides any other one in the same message.
   private static let additionalSigns: [(words: String, kind: Kind)] = [
-    ("pmxcfs does not respond", .hungPmxcfs), ("forming a new membership", .waitingPmxcfs),
+    ("pmxcfs does not respond", .hungPmxcfs), ("pmxcfs has left the cluster", .hungPmxcfs),
+    ("forming a new membership", .waitingPmxcfs),
     ("can't be queried", .failedQuery), ("too busy to answer", .busyDaemon),
     ("needs corosync 3.1", .oldRelease), ("paused or starved", .pause), ("the clock is ", .clock),
     ("MTU mismatch", .mtu), ("is flapping", .flap), (" is slow: the latency", .slowLink),
