@@ -24,7 +24,11 @@ import Testing
     defer { lab.takeDown() }
     let guests = "/etc/pve/nodes/tres/qemu-server"
     try lab.require("mkdir -p \(guests) && echo 'memory: 512' >\(guests)/101.conf")
-    for node in ["dos", "tres"] { try lab.powerOff(node, networks: [0, 1, 8]) }
+    for node in ["dos", "tres"] {
+      try lab.crash(node)
+      for network in [0, 1, 8] { try lab.cut(node, network: network) }
+    }
+    try lab.require("until corosync-quorumtool -s | grep -x 'Nodes: *1'; do sleep 0.2; done")
     try lab.require("corosync-edit quorum expected 1 --force other-partition --yes")
     try lab.require("corosync-edit status", prints: "warning: quorum is forced")
     _ = try lab.doctor(saying: "quorum is forced")

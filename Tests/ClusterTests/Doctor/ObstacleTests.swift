@@ -66,7 +66,7 @@ import Testing
     let lab = try LabCluster.withSSH(["--like-hosts", "--nodes", "2"])
     defer { lab.takeDown() }
     let joined = try lab.require("cat /etc/pve/corosync.conf")
-    try lab.require("corosync-edit node remove dos --force members --yes")
+    try lab.require("corosync-edit node remove dos --force member-removed --yes")
     try lab.require("systemctl stop corosync", on: "dos")
     // corosync refuses a link with both IPv4 and IPv6 addresses.
     let failed = joined.replacing(/config_version: \d+/, with: "config_version: 9")

@@ -73,13 +73,11 @@ import Testing
   }
 
   @Test func aJobThatCannotUndoItsFileLeavesTheDeviceRunning() {
-    // The node has to fail after the start of the device, and before the end of the job.
-    let courses = stride(from: 1100, through: 2300, by: 300).map { delay in
-      let scenario = FailureScenario(
-        work: .setUpDevice, machines: 2, failure: .power,
-        moment: .afterLoad(count: 1, delay: .milliseconds(delay)), hasTwoNode: true)
-      return run(scenario, excusing: [.failedMachine])
-    }
+    let scenario = FailureScenario(
+      work: .setUpDevice, machines: 2, failure: .power,
+      moment: .afterLoad(count: 1, delay: .milliseconds(700)), hasTwoNode: true)
+    // With slow answers, the node fails before the job has started the device.
+    let courses = (1...8).map { run(scenario, seed: $0, excusing: [.failedMachine]) }
     #expect(courses.contains { $0.told != .verified && $0.duringFailure?.hasQuorum(0) == true })
   }
 
