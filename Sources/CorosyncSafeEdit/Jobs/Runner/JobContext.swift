@@ -304,6 +304,13 @@ final class JobContext {
   /// Lets the next request try the machines again that could not be reached.
   func forgetUnreachable() { unreachable = [:] }
 
+  /// Gives up the connections on which machines don't answer, so that ``connect(_:)`` tries them anew.
+  ///
+  /// A connection looks alive for long after the cable was cut.
+  func dropSilentConnections(to machines: [Participant]) {
+    _ = machines.compactMap { self[$0]?.connection }.ask(Read(.hasTurn), within: .seconds(5))
+  }
+
   /// The connection to a machine; nil if there is none.
   subscript(machine: Participant) -> ReachedMachine? { connections[machine.name] }
 

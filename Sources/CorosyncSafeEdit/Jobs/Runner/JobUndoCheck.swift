@@ -55,6 +55,7 @@ struct JobUndoCheck {
 
   /// Gives corosync the time to notice that members have failed, which ssh shows at once.
   private func awaitLossOfSilentMembers(of live: Configuration) {
+    context.dropSilentConnections(to: context.members)
     let names = context.connect(context.members).map(\.label)
     let silent = context.members.filter { names.contains($0.name) }.map { NodeID(rawValue: $0.id) }
     _ = context.runner.machine.clock.poll(every: .milliseconds(300), within: live.timeToConnect * 3)
