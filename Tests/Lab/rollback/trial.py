@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shutil
+from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -58,7 +59,8 @@ class Trial:
                 judge.await_rollback()
             judge.exchange_large_messages()
             traffic.await_flow()
-        except Fault as fault:
+        except (Fault, FileNotFoundError) as fault:
+            # A file that is gone fails its row, and not the whole table.
             faults.append(str(fault))
         verdict = Verdict(faults + losses() + traffic.losses(), traffic.longest_stall())
         if verdict.faults or self.keeps_all_logs:
@@ -70,7 +72,8 @@ class Trial:
         events = [f"{note[:19]} ==== {note[20:]}" for note in operator.notes]
         for node in self.cluster.nodes:
             shutil.copytree(self.cluster.path(node, "log"), self.logs / node)
-            (self.logs / node / "corosync.conf").write_text(self.cluster.file(node))
+            with suppress(FileNotFoundError):
+                (self.logs / node / "corosync.conf").write_text(self.cluster.file(node))
             for output in self.cluster.path(node, ".").glob("*.out"):
                 shutil.copy(output, self.logs / node)
             events += [f"{line[:19]} {node:4} {line[20:]}" for line in judge.log(node)]
