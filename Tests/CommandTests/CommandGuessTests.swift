@@ -41,7 +41,7 @@ struct CommandGuessTests {
     ("link move 0 --to 10.1.0.0/24", "link move 0 --network 10.1.0.0/24"),
     ("link rm 1 -n", "link remove 1 --dry-run"),
     ("link disable 0", "link set OTHER --priority PRIORITY"),
-    ("backup", "history"),
+    ("backup", "history"), ("votes tres 2", "quorum set --votes NODE=VOTES"),
     ("link test 10.1.0.0/24", "link add --network 10.1.0.0/24 --dry-run"),
     ("apply -f new.conf --yes", "apply new.conf --yes"), ("apply --yes", "apply FILE --yes"),
     ("help totem.token", "explain totem.token"), ("help undo", "restore last"),
@@ -62,7 +62,7 @@ struct CommandGuessTests {
   @Test(arguments: [
     ("nodes", "node list"), ("pvecm nodes", "node list"), ("links", "link list"),
     ("link status", "link list"), ("qdevice status", "qdevice show"), ("votes", "quorum show"),
-    ("key rotate", "key renew"), ("pcs status", "status"),
+    ("key rotate", "key renew"), ("pcs status", "status"), ("help nodes", "node list"),
   ])
   func `a word with one meaning runs its command`(alias: String, command: String) throws {
     let result = try run("\(alias) --help")

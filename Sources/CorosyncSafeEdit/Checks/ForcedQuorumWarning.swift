@@ -2,8 +2,7 @@ import CorosyncConf
 
 /// A quorum that rests on votes which were set at run time, and that a reload resets.
 package struct ForcedQuorumWarning {
-  package static let message =
-    "quorum is forced, and ends with the next reload or restart of corosync"
+  package let message: String
 
   /// The removal that makes the quorum last; nil if none would be accepted.
   package let removal: LostNodeRemoval?
@@ -12,9 +11,10 @@ package struct ForcedQuorumWarning {
   init?(running file: Configuration, in state: ClusterState) {
     guard let quorum = state.quorum, quorum.isQuorate else { return nil }
     let settings = QuorumSettings(file)
-    // With `last_man_standing`, corosync lowers the expected votes by itself.
-    if file.quorum.lastManStanding?.value == true { return nil }
     if settings.canBeQuorate(state.joinedIDs, withDevice: state.hasDeviceVote) { return nil }
+    // With `last_man_standing`, corosync may have lowered the expected votes by itself.
+    let cause = file.quorum.lastManStanding?.value == true ? "rests on lowered votes" : "is forced"
+    message = "quorum \(cause), and ends with the next reload or restart of corosync"
     let removal = LostNodeRemoval(ofOfflineNodesIn: state, from: file)
     self.removal = removal?.isAccepted == true ? removal : nil
   }

@@ -22,6 +22,9 @@ package struct MissedChange {
   /// True unless the members have seen each of the nodes run the old file.
   private var mayHaveOlderFile: Bool
 
+  /// True if nothing shows whether the nodes have got the new file since the change.
+  private var mayHaveCaughtUp = false
+
   /// Returns nil if no node misses the change.
   ///
   /// `supplied` has the labels of the nodes that get the new file although they are not members.
@@ -62,7 +65,8 @@ package struct MissedChange {
       case .exits: "exits"
       case .stallsMembers: "reaches only some members, and can stall them all"
       }
-    let subject = "\(names) \(nodes.count == 1 ? "keeps" : "keep") the old file"
+    let verb = mayHaveCaughtUp ? "may still have" : nodes.count == 1 ? "keeps" : "keep"
+    let subject = "\(names) \(verb) the old file"
     let doubt =
       isHarmful || !mayBeHarmful ? "" : ", or with a still older file may stall the members"
     return "\(subject), so when corosync starts there, it \(effect)\(doubt)"
@@ -101,37 +105,52 @@ extension MissedChange {
   ) -> [Reminder] {
     let absent = file.nodes(awayFrom: state)
     if absent.isEmpty { return [] }
-    // Without the journal, the members' own record of the versions is all that is known.
-    let entries = (try? store.entries()) ?? []
-    let nodesByVersion = Dictionary(grouping: absent) { node in
-      node.id.flatMap { lastVersion(of: $0.value, in: state, entries) } ?? file.version
+    let history = FormerFiles(in: store)
+    let seen = state.members.keyed(by: \.id)
+    // corosync forgets the versions of absent nodes when it restarts.
+    let nodesByVersion = Dictionary(grouping: absent) { node -> UInt64 in
+      guard let id = node.id?.value else { return file.version }
+      return seen[id].map { $0.configVersion ?? 0 } ?? history.lastVersion(of: id) ?? file.version
     }
-    return nodesByVersion.keys.filter { $0 < file.version }.sorted().compactMap { version in
-      let entry = entries.first { $0.change.oldVersion ?? "0" == "\(version)" }
-      let recorded = entry.flatMap { try? store.journal.oldBytes(of: $0.id) }
-      let labels = nodesByVersion[version, default: []].map(\.label)
-      guard let old = recorded.map({ Configuration(Document($0)) }) ?? file.withVersion(version),
-        var missed = MissedChange(
-          from: old, to: file, in: state, isOfProxmox: store.isOfProxmox,
-          besides: absent.map(\.label).filter { !labels.contains($0) })
-      else { return nil }
-      if recorded == nil { missed.mayHaveOlderFile = true }
-      return Reminder(
-        labels: labels, consequence: missed.consequence, instruction: missed.instruction)
-    }
+    return nodesByVersion.filter { $0.key < file.version }.sorted { $0.key < $1.key }
+      .compactMap { version, nodes in
+        let recorded = history.file(withVersion: version)
+        let labels = nodes.map(\.label)
+        guard let old = recorded ?? file.withVersion(version),
+          var missed = MissedChange(
+            from: old, to: file, in: state, isOfProxmox: store.isOfProxmox,
+            besides: absent.map(\.label).filter { !labels.contains($0) })
+        else { return nil }
+        if recorded == nil { missed.mayHaveOlderFile = true }
+        missed.mayHaveCaughtUp = nodes.contains { $0.id.flatMap { seen[$0.value] } == nil }
+        return Reminder(
+          labels: labels, consequence: missed.consequence, instruction: missed.instruction)
+      }
+  }
+}
+
+/// The files from before the changes in a journal; one that can't be read counts as unknown.
+private struct FormerFiles {
+  private let journal: Journal
+  private let newestFirst: [JournalEntry]
+
+  init(in store: ConfigurationStore) {
+    journal = store.journal
+    newestFirst = (try? store.entries()) ?? []
   }
 
-  /// Returns the `config_version` that an absent node ran last; nil if nothing shows that.
-  ///
-  /// corosync forgets that when it restarts. The journal then has the changes made without the node.
-  private static func lastVersion(
-    of node: NodeID, in state: ClusterState, _ newestFirst: [JournalEntry]
-  ) -> UInt64? {
-    if let member = state.members.first(where: { $0.id == node }) {
-      return member.configVersion ?? 0
-    }
+  func file(withVersion version: UInt64) -> Configuration? {
+    newestFirst.first { $0.change.oldVersion ?? "0" == "\(version)" }.flatMap(file(before:))
+  }
+
+  /// Returns the version from before the latest changes, if these were made without a listed node.
+  func lastVersion(of node: NodeID) -> UInt64? {
     let missed = newestFirst.prefix { $0.change.members?.contains(node.rawValue) == false }
-    return missed.last.map { $0.change.oldVersion.flatMap { UInt64($0) } ?? 0 }
+    return missed.reversed().lazy.compactMap(file(before:)).first { $0.node(node) != nil }?.version
+  }
+
+  private func file(before entry: JournalEntry) -> Configuration? {
+    (try? journal.oldBytes(of: entry.id)).map { Configuration(Document($0)) }
   }
 }
 

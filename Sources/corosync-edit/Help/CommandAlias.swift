@@ -14,6 +14,7 @@ enum CommandAlias {
 
   /// Returns a command line with our name for its command; other lines stay as they are.
   static func resolving(_ arguments: [String]) -> [String] {
+    if arguments.first == "help" { return ["help"] + resolving(Array(arguments.dropFirst())) }
     let line = arguments.drop(while: CommandGuess.otherPrograms.contains)
     let words = Array(line.prefix { !$0.hasPrefix("-") })
     let entry = table.first { CommandGuess.spellings(in: $0.value).contains(words) }

@@ -192,6 +192,7 @@ extension CommandGuess {
   }
 
   private static let ofQuorum: [CommandGuess] = [
+    CommandGuess("votes", to: "change a node's votes") { _ in "quorum set --votes NODE=VOTES" },
     CommandGuess("quorum \(change)", to: "change quorum options") { "quorum set \($0.settings)" },
     CommandGuess("quorum test|check", to: "simulate failures") { _ in "quorum simulate" },
     CommandGuess("expected, quorum expected-votes", to: "set the expected votes") {

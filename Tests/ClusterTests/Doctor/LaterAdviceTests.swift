@@ -16,7 +16,7 @@ import Testing
     // After a restart, corosync has forgotten the version of tres.
     try lab.require("systemctl restart corosync", on: "dos")
     try lab.waitForMembership()
-    try lab.require("corosync-edit status", on: "dos", prints: "tres keeps the old file")
+    try lab.require("corosync-edit status", on: "dos", prints: "tres may still have the old file")
   }
 
   @Test(.needsPmxcfs) func forcedQuorumAndTheGuestsOfDeadNodesAreNamed() throws {
@@ -41,6 +41,15 @@ import Testing
     let takeover = try #require(status.firstMatch(of: /take it over: (.*)/), "\(status)")
     try lab.require("\(takeover.1) && test -e /etc/pve/nodes/uno/qemu-server/101.conf")
     #expect(try !lab.edit("status").output.contains("VM 101"))
+  }
+
+  @Test func anAddedNodeThatHasNeverRunMissesAChangeToo() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    try lab.require("corosync-edit node add cuatro --addr 10.10.0.4 --yes")
+    #expect(try !lab.edit("status").output.contains("old file"))
+    try lab.require("corosync-edit set totem.token 4000 --force members --yes")
+    try lab.require("corosync-edit status", prints: "cuatro may still have the old file")
   }
 
   @Test func aListedMachineWithoutAFileIsReplaced() throws {

@@ -14,10 +14,10 @@ enum QuorumCheck: MachineCheck {
 
   private static func forcedQuorum(_ machine: MachineCheckInput) -> Cause? {
     guard machine.isUpToDate, let file = machine.configuration, let state = machine.clusterState,
-      ForcedQuorumWarning(running: file, in: state) != nil
+      let warning = ForcedQuorumWarning(running: file, in: state)
     else { return nil }
     return Cause(
-      kind: .quorumForced, message: ForcedQuorumWarning.message,
+      kind: .quorumForced, message: warning.message,
       advice: "don't reload corosync before the absent machines are back, or removed")
   }
 

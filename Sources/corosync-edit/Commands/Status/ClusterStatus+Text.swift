@@ -94,7 +94,7 @@ extension ClusterStatus {
   private func reminders(_ running: RunningCluster) -> [String] {
     var lines: [String] = []
     if let forcedQuorum {
-      lines.append("warning: \(ForcedQuorumWarning.message)")
+      lines.append("warning: \(forcedQuorum.message)")
       if let removal = forcedQuorum.removal {
         let purpose = "\(removal.condition), \(LostNodeRemoval.lastingQuorum)"
         lines.append(hintLine("\(purpose): \(here: removal.command)"))
