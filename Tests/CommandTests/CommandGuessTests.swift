@@ -62,6 +62,7 @@ struct CommandGuessTests {
   @Test(arguments: [
     ("nodes", "node list"), ("pvecm nodes", "node list"), ("links", "link list"),
     ("link status", "link list"), ("qdevice status", "qdevice show"), ("votes", "quorum show"),
+    ("cluster status", "status"),
     ("key rotate", "key renew"), ("pcs status", "status"), ("help nodes", "node list"),
   ])
   func `a word with one meaning runs its command`(alias: String, command: String) throws {

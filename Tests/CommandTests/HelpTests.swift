@@ -76,7 +76,7 @@ import Testing
   @Test(arguments: [
     ("check", "corosync-edit lint FILE"), ("validate x.conf", "corosync-edit lint FILE"),
     ("init", "corosync-edit create "), ("undo", "corosync-edit restore last"),
-    ("cluster status", "corosync-edit status"), ("config", "corosync-edit show"),
+    ("config", "corosync-edit show"),
     ("plan", "--dry-run"), ("--json", "status --format json"), ("--check", "lint FILE"),
     ("set totem.token 1 --check", "use --dry-run"),
     ("lint --check x.conf", "corosync-edit lint FILE"), ("fmt --check", "name a file"),

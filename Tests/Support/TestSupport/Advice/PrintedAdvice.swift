@@ -38,7 +38,8 @@ public enum PrintedAdvice {
     return line.matches(of: pattern).compactMap { match in
       let lead = line[..<match.line.startIndex]
       let hasToWait = lead.contains(/\b(when|once|then|afterwards)\b/.wordBoundaryKind(.simple))
-      if hasToWait || match.line.contains(/[A-Z]{4}/) { return nil }
+      let isForAbsentMachine = line[match.line.endIndex...].hasPrefix("\" on its console")
+      if hasToWait || isForAbsentMachine || match.line.contains(/[A-Z]{4}/) { return nil }
       let place =
         lead.firstMatch(of: /(?:^| )on (\w+): $/)
         ?? lead.firstMatch(of: /^error: (\w+): .* there: $/)
