@@ -69,8 +69,23 @@ struct SetUpDeviceJob: Job {
 
   func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {
     if try StartDevice(job: self).isDone(context) { return }
+    try refuseRestartOfNeededDevice(context)
     try Self.checkCluster(context.cluster().live, for: DeviceSettings(), context)
     _ = try checkMachines(context)
+  }
+
+  /// Throws if a member has left since the plan, so that the others need the device's vote.
+  ///
+  /// A user who leaves that member out gets a warning instead.
+  private func refuseRestartOfNeededDevice(_ context: JobContext) throws(StepFailure) {
+    guard needsRestart, let offline = context.offlineNodes(replacedBy: .device) else { return }
+    let awaited = offline.filter { node in
+      context.members.contains { $0.id == node.id?.value.rawValue }
+    }
+    if awaited.isEmpty { return }
+    let names = list(awaited.map { escaped($0.label) })
+    throw StepFailure(
+      "without \(names), \(RestartDeviceJob.lossOfQuorum)", advice: "bring \(names) back first")
   }
 
   func warningsWithFewerMachines(_ context: JobContext) -> [String] {

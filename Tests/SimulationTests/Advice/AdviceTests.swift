@@ -81,8 +81,8 @@ import Testing
     try follow(trouble, KnownResults(), job: "'\(CommandInOutage.name)'", isSearch: true)
   }
 
-  /// A removal or an addition is resumed on a node that is cut off, while the others have quorum.
-  @Test(.verySlow, arguments: [6_481_027_733, 6_481_027_887] as [UInt64])
+  /// A removal, an addition or the setup of a device is resumed after a node was cut off.
+  @Test(.verySlow, arguments: [6_481_027_733, 6_481_027_887, 6_017_384_373] as [UInt64])
   func aResumedJobStopsNoNodeThatOthersNeed(seed: UInt64) throws {
     let trouble = CommandInOutage(seed: seed)
     try follow(trouble, KnownResults(), job: "'\(CommandInOutage.name)'", isSearch: true)

@@ -198,7 +198,10 @@ struct ChangeFile: JobStep {
       let seconds = entry.secondsToConfirm(at: editor.clock.now())
     else { return false }
     let secondsForOtherSteps = 60
-    return seconds > secondsForOtherSteps || entry.holdReasons != nil
+    if seconds > secondsForOtherSteps || entry.holdReasons != nil { return true }
+    // Only the confirmation is left then, and making the change anew would expel the new members.
+    let members = try context.cluster().state.joinedIDs
+    return context.outsiders.allSatisfy { members.contains(NodeID(rawValue: $0.id)) }
   }
 }
 
