@@ -121,6 +121,8 @@ extension Simulation {
         result.failures = Operator(self, director).changeSurvivors() + untrueAnswers()
         return end(director)
       }
+      // A daemon that has started with an older file needs a moment to exit.
+      world.wait(director, for: .time(world.now + .seconds(5)))
       bringBack(director)
       // A single node has no guard, and two kills can hit a program and its guard.
       if world.state.withLock({ $0.nodes.count == 1 }) { recover(director) }
