@@ -27,7 +27,7 @@ public struct TraceCall: Hashable, Sendable {
 
   /// True if the call has no effect that outlives the program.
   ///
-  /// Such a call only reads something, or takes or returns what the system frees when the program
+  /// Such a call only reads or waits, or takes or returns what the system frees when the program
   /// ends.
   ///
   /// Killing the program before this call has the same result as killing it before the next one.
@@ -43,8 +43,8 @@ public struct TraceCall: Hashable, Sendable {
   public var isUnlocking: Bool { name == "flock" && text.contains("LOCK_UN") }
 
   private static let passing: Set = [
-    "close", "eventfd2", "fcntl", "fgetxattr", "fstat", "getdents64", "getpid", "gettid", "lseek",
-    "newfstatat", "pread64", "rt_sigprocmask", "statx",
+    "close", "eventfd2", "fcntl", "fgetxattr", "fstat", "futex", "getdents64", "getpid", "gettid",
+    "lseek", "newfstatat", "pread64", "rt_sigprocmask", "statx",
   ]
 
   /// True if `other`, from another run, is the same step of the program.
