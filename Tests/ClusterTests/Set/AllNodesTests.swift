@@ -49,7 +49,9 @@ extension PlainClusterTests {
 
     @Test func ordinaryChangesTakeOneCommand() throws {
       let set = try change("set", "totem.token", "5000")
-      #expect(set.errors.isEmpty, "\(set)")
+      // The program notes that no guard starts at boot if the project is checked out below /tmp.
+      let notes = set.errors.split(separator: "\n")
+      #expect(notes.allSatisfy { $0.contains("is in a temporary directory") }, "\(set)")
       #expect(set.lines.last?.hasPrefix("done: uno, dos and tres run config_version") == true)
       #expect(try lab.commonFile().contains("token: 5000"))
       _ = try change("link", "add", "1", "--network", "10.10.1.0/24", from: "dos")
@@ -139,10 +141,13 @@ extension PlainClusterTests {
       let bytes = Data(file.utf8).base64EncodedString()
       let files = #"{"configuration":"\#(bytes)","command":""}"#
       let request = #"{"number":1,"kind":"PutFiles","request":{"files":\#(files)}}"# + "\n"
+      let refusal = try lab.edit("agent", "0")
+      let version = String(try #require(refusal.errors.firstMatch(of: /speaks protocol (\d+)/)).1)
       for isThere in [true, false] {
         if !isThere { _ = try lab.run(["rm", "/etc/corosync/corosync.conf"], on: "tres") }
         let agent = try lab.start(
-          LabCluster.program + ["agent", "11", "--machine"], on: "tres", input: Array(request.utf8))
+          LabCluster.program + ["agent", version, "--machine"], on: "tres",
+          input: Array(request.utf8))
         let answer = try agent.wait(within: .seconds(30))
         let mode = try lab.run(["stat", "-c", "%a", "/etc/corosync/corosync.conf"], on: "tres")
         #expect(mode.lines == [isThere ? "640" : "600"], "\(answer)")
