@@ -17,8 +17,9 @@ import Testing
     try lab.takeStep(of: report)
     if isStoppedAsAdvised { try lab.require("systemctl stop corosync", on: "dos") }
     try lab.mend("dos", network: 0)
-    try lab.takeStep(
-      of: lab.doctor(saying: isStoppedAsAdvised ? "doctor --fix" : "dos stalls the members"))
+    // While ssh can't reach dos yet, a hint names the repair too.
+    let repair = "next step:\n  run: corosync-edit doctor --fix"
+    try lab.takeStep(of: lab.doctor(saying: isStoppedAsAdvised ? repair : "dos stalls the members"))
     try lab.expectOneCluster(["uno", "dos", "tres", "cuatro", "cinco"], "after the repair")
   }
 
