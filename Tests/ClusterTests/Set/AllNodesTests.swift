@@ -49,9 +49,7 @@ extension PlainClusterTests {
 
     @Test func ordinaryChangesTakeOneCommand() throws {
       let set = try change("set", "totem.token", "5000")
-      // The program notes that no guard starts at boot if the project is checked out below /tmp.
-      let notes = set.errors.split(separator: "\n")
-      #expect(notes.allSatisfy { $0.contains("is in a temporary directory") }, "\(set)")
+      #expect(set.errors.isEmpty, "\(set)")
       #expect(set.lines.last?.hasPrefix("done: uno, dos and tres run config_version") == true)
       #expect(try lab.commonFile().contains("token: 5000"))
       _ = try change("link", "add", "1", "--network", "10.10.1.0/24", from: "dos")
