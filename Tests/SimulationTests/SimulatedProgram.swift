@@ -121,6 +121,8 @@ extension SimulatedProgram: MachineEnvironment {
           ? .success(target.content)
           : .failure(UnreachableNode(label: other.label, reason: "no answer", advice: nil))
       }
+    } reports: { others, reach in
+      reach.reports(of: others.map { reach.destination(of: $0).ofMember })
     }
   }
 
