@@ -136,6 +136,8 @@ import Testing
       1_500_000_205,
       // Nobody has quorum, and only the moved node's daemon and machine know its new address.
       8_989_260_874,
+      // The move is killed before it has stopped the moved node, whose links are down for that.
+      1_500_000_133,
     ])
   func theAdviceFinishesARareMoveOfHostNames(seed: UInt64) {
     simulate("renumbering", from: seed, count: 1) {

@@ -64,7 +64,8 @@ struct Diagnosis {
     let ofAddresses = stages.checkAddresses(after: renumbering)
 
     incidents = stages.findIncidents()
-    let unusable = stages.unusableLinks(given: results, ofAddresses, moves)
+    let openMoves = moves + renumbering.movesOfRecord
+    let unusable = stages.unusableLinks(given: results, ofAddresses, openMoves)
     network = stages.judgeNetwork(besides: unusable, incidents: incidents)
     let ofTransport = stages.checkTransport(explaining: network)
 

@@ -14,6 +14,9 @@ struct RenumberingCheck {
   /// The fault if a move is on record; the ``moves`` are then those that have to follow it.
   private(set) var recordedMove: Cause?
 
+  /// The moves to the present addresses of host names, which the move on record has yet to make.
+  private(set) var movesOfRecord: [LinkMove] = []
+
   private let machines: [Machine]
   private let survey: Survey
 
@@ -25,7 +28,9 @@ struct RenumberingCheck {
     if let record = holders.first?.state.record, let recorded = record.repair?.move {
       let file = Configuration(Document(Array(recorded.wanted)))
       recordedMove = cause(for: record, on: holders)
-      take(moves(in: file, keeping: nil).filter { !$0.followsNames }, in: file)
+      let open = movesOfLinks(in: file, keeping: nil)
+      movesOfRecord = open.filter(\.followsNames)
+      take(open.filter { !$0.followsNames }, in: file)
       return
     }
     // Without ssh, nothing is known of the other nodes.
@@ -73,13 +78,18 @@ struct RenumberingCheck {
 
   /// Returns the moves that a file needs, in the order in which to make them.
   private func moves(in file: Configuration, keeping kept: Partition?) -> [LinkMove] {
-    let locations = survey.locations(in: file, runBy: kept)
-    let moves = file.links.compactMap { link in
-      LinkMoveFinder(link: link, file: file, locations: locations, machines: machines).move()?
-        .recognizingEdit(of: file, in: survey)
-    }
+    let moves = movesOfLinks(in: file, keeping: kept)
     // Any move takes all host names to the addresses that they have now.
     let needed = moves.filter { !$0.followsNames }
     return needed.isEmpty ? Array(moves.prefix(1)) : needed
+  }
+
+  /// Returns a move for each link on which a machine has a new address.
+  private func movesOfLinks(in file: Configuration, keeping kept: Partition?) -> [LinkMove] {
+    let locations = survey.locations(in: file, runBy: kept)
+    return file.links.compactMap { link in
+      LinkMoveFinder(link: link, file: file, locations: locations, machines: machines).move()?
+        .recognizingEdit(of: file, in: survey)
+    }
   }
 }
