@@ -9,6 +9,16 @@ extension ChangeGuard {
   /// change when the time is over.
   var isAwaitingConfirmation: Bool { entry.awaitsConfirmation(at: clock.now()) }
 
+  /// Gives back the time to decide that a step of the clock has skipped.
+  ///
+  /// An early rollback would surprise the user, and could expel a node that a job is just starting.
+  func postponeDeadline(by skippedSeconds: Int) {
+    let timeWithoutStep = clock.now().adding(seconds: -skippedSeconds)
+    guard entry.awaitsConfirmation(at: timeWithoutStep) else { return }
+    // If the disk refuses this, the recorded deadline counts.
+    try? held.set(deadline: entry.deadline?.adding(seconds: skippedSeconds))
+  }
+
   /// Stops waiting for a confirmation on Proxmox VE if quorum or a member is lost.
   ///
   /// The watchdog would reset a node without quorum before the user's time is over. A node that has

@@ -46,8 +46,9 @@ package struct ChangeGuard: ReadsLocalNode {
     // The uptime since which all nodes have run this node's file; nil while they don't.
     var settledSince: Duration?
     var hasRestartedDevice = false
+    var clockWatch = ClockWatch(clock)
     while true {
-      let state = nextState()
+      let state = nextState(&clockWatch)
       if !hasRestartedDevice, state.runsRollback {
         hasRestartedDevice = true
         restartDevice()
@@ -134,7 +135,7 @@ extension ChangeGuard {
     var isQuorate: Bool { cluster?.quorum?.isQuorate ?? true }
   }
 
-  private func nextState() -> State {
+  private func nextState(_ clockWatch: inout ClockWatch) -> State {
     // Recording the same stage again names this guard as the holder of the change. If the disk
     // refuses that, the next round tries again.
     if entry.process != journal.process { try? held.advance(to: entry.stage) }
@@ -146,6 +147,7 @@ extension ChangeGuard {
     if daemonUsesOtherFile { return .overtaken(reason: "corosync was started with another file") }
 
     let node = observe(file)
+    if let seconds = clockWatch.skippedSeconds() { postponeDeadline(by: seconds) }
     if let decision { return .decided(decision, node) }
     guard let rule = node.rule, let cluster = node.cluster else {
       return machine?.isCorosyncStopped == true ? .daemonStopped : .daemonSilent
