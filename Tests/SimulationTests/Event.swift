@@ -250,7 +250,8 @@ extension World.State {
     startPmxcfs(on: node)
     // pve-cluster starts corosync even if a job has disabled that.
     let isWanted = nodes[node].pmxcfs != nil && nodes[node].wasDisabled
-    if nodes[node].isEnabled || isWanted { startCorosync(node) }
+    let isRequired = nodes[node].isNotifierEnabled == true
+    if nodes[node].isEnabled || isWanted || isRequired { startCorosync(node) }
     nodes[node].device.isRunning = nodes[node].device.isEnabled
     if nodes[node].pacemaker?.isEnabled == true { startPacemaker(node) }
     if site != nil, !nodes[node].corosync.isRunning { stopDependents(of: node) }

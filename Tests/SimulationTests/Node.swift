@@ -46,6 +46,12 @@ struct Node {
   /// True if a job has disabled corosync, so that nobody starts it by hand either.
   var wasDisabled = false
 
+  /// True if the ``notifier`` is started with the machine; nil if it is not installed.
+  var isNotifierEnabled: Bool?
+
+  /// A service whose unit requires corosync, and so starts that too.
+  static let notifier = SystemService("corosync-notifyd")
+
   var device = Device()
 
   /// Its Pacemaker; nil if none is installed.

@@ -105,7 +105,11 @@ extension SimulatedProgram {
     let own = world.state.withLock { $0.nodes[node] }
     return switch service {
     case .corosync:
-      .init(isInstalled: true, isRunning: own.corosync.isRunning, isEnabled: own.isEnabled)
+      .init(
+        isInstalled: true, isRunning: own.corosync.isRunning, isEnabled: own.isEnabled,
+        starters: own.isNotifierEnabled.map { _ in [Node.notifier] })
+    case Node.notifier:
+      own.isNotifierEnabled.map { .init(isInstalled: true, isEnabled: $0) } ?? .init()
     case .device:
       .init(isInstalled: true, isRunning: own.device.isRunning, isEnabled: own.device.isEnabled)
     case .pveCluster:

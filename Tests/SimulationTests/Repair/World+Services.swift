@@ -6,6 +6,10 @@ extension World.State {
   mutating func perform(
     _ action: SystemService.Action, _ service: SystemService, on node: Int
   ) throws {
+    if service == Node.notifier, action == .enable || action == .disable {
+      nodes[node].isNotifierEnabled = action == .enable
+      return
+    }
     guard service == .corosync || service == .device || service == .pacemaker,
       service != .pacemaker || nodes[node].pacemaker != nil
     else { throw NodeRefusal("the service \(service) is not installed") }
