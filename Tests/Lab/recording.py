@@ -24,13 +24,6 @@ def search_path(state: str) -> str:
     return f"{lab('dir', state=state)}/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
 
-def enable_guards(state: str) -> None:
-    """Enables the package's unit, so that no plan depends on where the program was built."""
-    unit = "/etc/systemd/system/corosync.service.wants/corosync-edit-guard.service"
-    for node in Path(lab("dir", state=state), "names").read_text().split():
-        lab("do", node, "install", "-D", "/dev/null", unit, state=state)
-
-
 @contextmanager
 def cluster(program: Path, *options: str) -> Iterator[str]:
     """A running lab with the program in its PATH. Yields the lab's state directory."""
@@ -42,7 +35,6 @@ def cluster(program: Path, *options: str) -> Iterator[str]:
         try:
             lab("up", "--ssh", *options, state=state)
             Path(lab("dir", state=state), "bin/corosync-edit").symlink_to(program)
-            enable_guards(state)
             yield state
         finally:
             lab("down", state=state)
