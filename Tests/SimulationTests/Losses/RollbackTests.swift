@@ -1,5 +1,4 @@
 import CorosyncConf
-import CorosyncStore
 import MemoryFiles
 import Synchronization
 import SystemPackage
@@ -7,6 +6,7 @@ import TestSupport
 import Testing
 
 @testable import CorosyncSafeEdit
+@testable import CorosyncStore
 
 /// The rollback of a change of the encryption, which splits nodes that load different files.
 @Suite(.slowInDebugBuild) struct RollbackTests {
@@ -31,7 +31,7 @@ import Testing
 
   @Test func theDeadlineOfOneNodeCostsNoMember() {
     whileWaitingForConfirmation { director in
-      world.state.withLock { $0.nodes[1].clockError = 3600 }
+      world.state.withLock { $0.endTimeToConfirm(on: 1) }
       pass(seconds: 5, director)
       #expect(versions == [9, 9, 9])
       pass(seconds: 20, director)
@@ -48,7 +48,7 @@ import Testing
         state.losePower(2)
         state.events = []
         state.schedule(.gather, after: .seconds(secondsUntilNoticed))
-        state.nodes[1].clockError = 3600
+        state.endTimeToConfirm(on: 1)
       }
       pass(seconds: 40, director)
     }
@@ -61,7 +61,7 @@ import Testing
     whileWaitingForConfirmation { director in
       world.state.withLock { state in
         state.nodes[2].diskFault = .readOnlyFileSystem
-        state.nodes[1].clockError = 3600
+        state.endTimeToConfirm(on: 1)
       }
       pass(seconds: 9, director)
       #expect(versions == [8, 8, 8])
@@ -81,7 +81,7 @@ import Testing
       world.state.withLock { state in
         state.nodes[1].diskFault = .readOnlyFileSystem
         state.schedule(.mend(.readOnlyDisk, node: 1), after: .seconds(6))
-        state.nodes[0].clockError = 3600
+        state.endTimeToConfirm(on: 0)
       }
       pass(seconds: 40, director)
     }
@@ -95,7 +95,7 @@ import Testing
     whileWaitingForConfirmation(of: Self.hash) { director in
       world.state.withLock { $0.losePower(2) }
       pass(seconds: 15, director)
-      world.state.withLock { $0.nodes[0].clockError = 3600 }
+      world.state.withLock { $0.endTimeToConfirm(on: 0) }
       pass(seconds: 20, director)
       #expect(versions == [9, 9, 8])
       world.state.withLock { $0.mend(.powerLoss, node: 2) }
@@ -195,5 +195,20 @@ import Testing
 
   private func pass(seconds: Int, _ director: Int) {
     world.wait(director, for: .time(world.now + .seconds(seconds)))
+  }
+}
+
+extension World.State {
+  /// Lets the deadline of one node pass now, long before those of the others.
+  fileprivate mutating func endTimeToConfirm(on node: Int) {
+    let journal = try? nodes[node].journal
+    guard let journal, let entry = try? journal.list().openEntries.first else {
+      Issue.record("no change is open on node \(node + 1)")
+      return
+    }
+    // The guard takes a time in this file as its new deadline.
+    let decision = journal.path(of: entry.id).appending(JournalEntryFileNames.decision)
+    nodes[node].files.put(decision, Array("\(time(on: node))\n".utf8))
+    noteChange()
   }
 }
