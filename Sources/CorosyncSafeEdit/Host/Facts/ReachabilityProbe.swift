@@ -30,24 +30,32 @@ enum ReachabilityProbe {
     return answering
   }
 
-  /// True if some of the targets have an address, and nothing answers there within the limit.
+  /// True if nothing answers at the addresses of the targets within the limit.
   ///
-  /// The lookup of each host name has the same limit.
-  static func areSilent(_ targets: [SSHTarget], within limit: Duration) -> Bool {
-    let places = targets.flatMap { target in
-      addresses(of: target.host, within: limit).map { (address: $0, port: target.port ?? port) }
+  /// Targets without any address are silent if the name server is, because ssh waits for it too. A
+  /// name that does not exist may be an alias in the user's ssh configuration.
+  static func areSilent(_ targets: [SSHTarget], within limit: Duration, by resolver: Resolver?)
+    -> Bool
+  {
+    let lookups = targets.map { lookUp($0.host, by: resolver) }
+    let places = zip(targets, lookups).flatMap { target, lookup in
+      lookup.addresses.map { (address: $0, port: target.port ?? port) }
     }.uniqued(on: \.address)
-    return !places.isEmpty && answers(of: places, within: limit).allSatisfy { $0 == .none }
+    if places.isEmpty { return lookups.contains(.noAnswer) }
+    return answers(of: places, within: limit).allSatisfy { $0 == .none }
   }
 
   /// True if a machine answers at one of some addresses or host names within the limit.
+  ///
+  /// The lookup of each host name has the same limit.
   static func isAnyAnswering(_ hosts: [String], within limit: Duration) -> Bool {
-    !answering(hosts.flatMap { addresses(of: $0, within: limit) }, within: limit).isEmpty
+    let resolver = Resolver.system(within: limit)
+    return !answering(hosts.flatMap { lookUp($0, by: resolver).addresses }, within: limit).isEmpty
   }
 
-  private static func addresses(of host: String, within limit: Duration) -> [IPAddress] {
-    if let address = IPAddress(host) { return [address] }
-    return TimeLimitedCall.run(within: limit) { Resolver.system?.addresses(of: host) ?? [] } ?? []
+  private static func lookUp(_ host: String, by resolver: Resolver?) -> HostLookup.Answer {
+    if let address = IPAddress(host) { return .addresses([address]) }
+    return resolver?.answer(for: host) ?? .noSuchName
   }
 
   /// Returns the results of connections to ports, in their order.

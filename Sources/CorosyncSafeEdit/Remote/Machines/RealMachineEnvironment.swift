@@ -45,7 +45,7 @@ struct RealMachineEnvironment: MachineEnvironment {
     // All probes start before the first result is awaited, so that they run at the same time.
     let probes = machines.map { targets in
       BackgroundResult(onThread: true) {
-        ReachabilityProbe.areSilent(targets, within: .milliseconds(250))
+        ReachabilityProbe.areSilent(targets, within: .milliseconds(250), by: impatientResolver)
       }
     }
     return probes.map(\.value)

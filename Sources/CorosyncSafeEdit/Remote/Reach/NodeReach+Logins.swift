@@ -35,12 +35,11 @@ extension NodeReach {
   }
 
   /// The time after which the other addresses of a machine are tried while the first is silent.
-  ///
-  /// ssh's own time limits don't include the lookup of a name.
   private static let headStart = Duration.seconds(10)
 
   /// The shorter time after which they are tried if the first address does not even answer TCP.
   ///
+  /// A silent name server counts too, because ssh's own time limits don't include the lookup.
   /// A login that is merely slow gets no second attempt this early, because sshd counts each login
   /// that it refuses.
   private static let shortHeadStart = Duration.seconds(1)
