@@ -133,7 +133,10 @@ extension CheckDescription {
     CheckDescription(.localNodeRemoved, "The node on which you run the command is removed."),
     CheckDescription(
       .memberRemoved,
-      "A node that is still a member is removed. It continues as a separate cluster."),
+      """
+      A node that is still a member is removed. It continues as a separate cluster, and the other \
+      nodes can lose quorum for some seconds.
+      """),
     CheckDescription(.neverQuorate, "The cluster would be inquorate even with all nodes online."),
     CheckDescription(
       .noNodeCanFail,

@@ -32,7 +32,12 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
     let members = try members(until: deadline)
     var links: [ClusterState.Link] = []
     for member in members where member.id != local && member.isJoined {
-      links += try self.links(to: member.id, until: deadline)
+      do {
+        links += try self.links(to: member.id, until: deadline)
+      } catch {
+        // A reload has removed this member and its links, and the token has yet to time out.
+        guard error.code == .failedOperation else { throw error }
+      }
     }
     let loaded = try value(of: "totem.config_version", within: deadline.remaining)
     let quorum = try quorumStatus(within: deadline.remaining).map { status in

@@ -164,8 +164,7 @@ struct ChangeReporter: EditObserver {
     case .stepEnded(let step, let succeeded): progress.end(step, succeeded: succeeded)
     case .stepRolledBack(let step): progress.endRollback(of: step)
     case .reloading: progress.stage("reloading")
-    case .reloadingForPings:
-      progress.stage("reloading again for the new ping timers")
+    case .reloadingAgain: progress.stage("reloading again for the new ping timers or votes")
     case .verifying(let version):
       progress.stage("waiting for every member to run version \(version)")
     case .stillWaiting(let clause): progress.stage(clause)

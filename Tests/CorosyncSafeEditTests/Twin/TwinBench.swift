@@ -189,7 +189,7 @@ final class Witness: EditObserver {
     case .step(let step):
       "\(step.isUndone ? "undoing" : "step") \(step.number) of \(step.count): \(step.title)"
     case .reloading: "reloading"
-    case .reloadingForPings: "reloading for pings"
+    case .reloadingAgain: "reloading again"
     case .verifying(let version): "proving \(version)"
     case .waitingFor(let node): "waiting for \(node)"
     case .waitingForConfirmation: "waiting for a word"

@@ -149,7 +149,7 @@ extension ChangeMember {
     return VerifyLoad.Reply(
       failures: losses.isEmpty ? load.facts.failures : losses,
       warnings: load.facts.warnings + (oldPings + ofDevice).map { LoadProblem($0) },
-      needsReload: !oldPings.isEmpty,
+      needsReload: !oldPings.isEmpty || load.expectsRemovedVotes,
       hasLackedQuorum: hasLackedQuorum || load.state?.quorum?.isQuorate == false)
   }
 

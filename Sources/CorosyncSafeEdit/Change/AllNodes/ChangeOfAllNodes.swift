@@ -219,18 +219,18 @@ extension ChangeOfAllNodes {
   private struct Load {
     var reasons: [ReportedProblem] = []
     var warnings: [ReportedProblem] = []
+
+    /// True if some node needs another reload, and no other node has reported a failure.
     var needsReload = false
   }
 
   /// Makes all nodes load their files; returns the reasons why the cluster does not run them.
   ///
-  /// The nodes load them twice if links still use the ping timers of the previous token timeout.
+  /// The nodes load them twice if the previous ping timers or expected votes are still in use.
   /// After an ``interruption`` the result is empty.
   private mutating func load(_ content: Content) -> [ReportedProblem] {
     var result = loadOnce(content, as: .reloading)
-    if result.reasons.isEmpty, result.needsReload {
-      result = loadOnce(content, as: .reloadingForPings)
-    }
+    if result.needsReload { result = loadOnce(content, as: .reloadingAgain) }
     warnings += result.warnings
     return result.reasons
   }
@@ -287,18 +287,25 @@ extension ChangeOfAllNodes {
     let answers = awaitVerification(of: content)
     if isInterrupted(loading: content) { return Load() }
     var result = Load()
+    var hasLastingFailure = false
     for (node, answer) in answers {
       if let refusal = answer.refusal {
         result.reasons.append(node.reporting(LoadProblem(refusal)))
+        hasLastingFailure = true
       }
       guard let report = answer.reply else { continue }
       result.reasons += report.failures.map(node.reporting)
       result.warnings += report.warnings.map(node.reporting)
-      if report.needsReload { result.needsReload = true }
+      if report.needsReload {
+        result.needsReload = true
+      } else if !report.failures.isEmpty {
+        hasLastingFailure = true
+      }
       if report.hasLackedQuorum {
         losses.noteLackOfQuorum(on: node.node)
       }
     }
+    if hasLastingFailure { result.needsReload = false }
     return result
   }
 

@@ -8,6 +8,11 @@ struct ContentLoadResult {
   /// True if the only one of the ``reasons`` is that the observer has stopped the wait.
   var wasInterrupted = false
 
+  /// True if the content is loaded, but the votes of members that it removes are still expected.
+  ///
+  /// Another reload corrects that, and with it a loss of quorum among the ``reasons``.
+  var expectsRemovedVotes = false
+
   /// The `config_version` of each of the copies that members keep in place of the shared file.
   var keptVersions: [UInt64] = []
 

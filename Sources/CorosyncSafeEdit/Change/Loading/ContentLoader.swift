@@ -43,7 +43,7 @@ struct ContentLoader: ReadsLocalNode {
     var warningsOfJournal: [String] = []
     let loader = isJustWritten ? self : acceptingBadLinks
     var interruption: String?
-    var result = loader.verifyAndCorrectPings(
+    var result = loader.verifyAndCorrect(
       after: failure, of: configuration, over: former, before: before
     ) { state in
       // The stage is recorded at once: if this node's daemon dies, nobody can see any more that
@@ -80,17 +80,17 @@ struct ContentLoader: ReadsLocalNode {
     _ configuration: Configuration, over former: Configuration, before: ClusterState?,
     isJustWritten: Bool = false
   ) -> ContentLoadResult {
-    acceptingBadLinks.verifyAndCorrectPings(
+    acceptingBadLinks.verifyAndCorrect(
       after: load(configuration, isJustWritten: isJustWritten), of: configuration,
       over: former, before: before, whenSeen: { _ in nil })
   }
 
-  /// Verifies a content after its reload, and reloads again if links keep their old ping timers.
+  /// Verifies a content after its reload, and reloads again for old ping timers or expected votes.
   ///
   /// `failure` is that of the first reload; with one, nothing is verified.
   /// `former` is the content that the daemons ran before. `whenSeen` is called with each new state
   /// of the cluster; it returns the reason to stop waiting, or nil.
-  private func verifyAndCorrectPings(
+  private func verifyAndCorrect(
     after failure: LoadFailure?, of configuration: Configuration, over former: Configuration,
     before: ClusterState?,
     whenSeen: (ClusterState) -> String?
@@ -102,14 +102,14 @@ struct ContentLoader: ReadsLocalNode {
     }
     do throws(RuntimeError) {
       let first = try verifyShared(configuration, over: former, before: before, whenSeen: whenSeen)
-      guard first.reasons.isEmpty else { return first }
+      guard first.reasons.isEmpty || first.expectsRemovedVotes else { return first }
       // On Proxmox VE the cluster may run a later shared file, which includes this change.
       let verified = first.later ?? configuration
       let hasOldPings = try !oldPings(verified).isEmpty
-      guard hasOldPings else { return first }
-      // The cluster runs the content. If the second reload was not sent, only the ping timers are
-      // wrong.
-      let secondFailure = reload(as: .reloadingForPings)
+      guard hasOldPings || first.expectsRemovedVotes else { return first }
+      // The cluster runs the content. If the second reload was not sent, the verification shows
+      // whether that matters.
+      let secondFailure = reload(as: .reloadingAgain)
       if let secondFailure, secondFailure.isSent {
         return .init(
           reasons: [secondFailure.reason], state: try? cluster.state(within: .seconds(2)))
@@ -191,6 +191,9 @@ struct ContentLoader: ReadsLocalNode {
 
     /// The reason why the caller has ended the wait early; nil if it has not.
     var reasonToStop: String?
+
+    /// See ``ContentLoadResult/expectsRemovedVotes``.
+    var expectsRemovedVotes = false
   }
 
   /// Waits until no failure is left, the caller stops the wait, or the time is over.
@@ -203,6 +206,7 @@ struct ContentLoader: ReadsLocalNode {
     var wait = Wait()
     /// The time since which all remaining failures are dead links that the change accepts.
     var onlyDeadLinksSince: Duration?
+    var removal = MemberRemovalWatch(of: configuration, over: former, before: before)
     var announcer = WaitAnnouncer(to: observer)
     _ = try cluster.wait(within: localNode.timeLimit) { (state) throws(RuntimeError) in
       wait.lastState = state
@@ -218,6 +222,9 @@ struct ContentLoader: ReadsLocalNode {
       if wait.failures.allSatisfy(isAcceptedDeadLink) {
         wait.failures += try expected.failures(on: cluster, within: localNode.timeLimit)
       }
+      guard removal.isSettled(in: state, at: clock.uptime()) else { return false }
+      // This loss of quorum does not end by itself.
+      if wait.failures == [.notQuorate], removal.needsReload(in: state) { return true }
       guard wait.failures.allSatisfy(isAcceptedDeadLink) else {
         onlyDeadLinksSince = nil
         return false
@@ -226,6 +233,10 @@ struct ContentLoader: ReadsLocalNode {
       onlyDeadLinksSince = start
       // Dead links are accepted only after they have had the time to connect.
       return wait.failures.isEmpty || clock.uptime() - start > configuration.timeToConnect
+    }
+    if let state = wait.lastState, wait.reasonToStop == nil {
+      let isLoaded = wait.failures.allSatisfy { $0 == .notQuorate || isAcceptedDeadLink($0) }
+      wait.expectsRemovedVotes = isLoaded && removal.needsReload(in: state)
     }
     return wait
   }
@@ -264,8 +275,9 @@ struct ContentLoader: ReadsLocalNode {
       warnings.append(LoadProblem("the cluster is not quorate"))
     }
     return ContentLoadResult(
-      reasons: problems.map(\.message), keptVersions: copyFaults.map(\.version),
-      warnings: warnings.map(\.message), state: wait.lastState, facts: (problems, warnings))
+      reasons: problems.map(\.message), expectsRemovedVotes: wait.expectsRemovedVotes,
+      keptVersions: copyFaults.map(\.version), warnings: warnings.map(\.message),
+      state: wait.lastState, facts: (problems, warnings))
   }
 
   /// This loader for a rollback, which restores the file but can't repair a dead network.

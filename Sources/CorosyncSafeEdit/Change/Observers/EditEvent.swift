@@ -41,9 +41,9 @@ public indirect enum EditEvent: Sendable {
   case written(EntryID)
   /// The daemons are asked to load the file.
   case reloading
-  /// The daemons are asked to load the file again, to correct the ping timers after a change of the
-  /// token timeout.
-  case reloadingForPings
+  /// The daemons are asked to load the file again, to correct ping timers or expected votes that the
+  /// first reload has left as they were.
+  case reloadingAgain
   /// A step of a series starts.
   case step(SeriesStep)
   /// A step has ended; one that the user has interrupted has no such event.

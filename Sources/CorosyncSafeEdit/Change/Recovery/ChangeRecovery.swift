@@ -279,7 +279,7 @@ extension ChangeRecovery {
       old[link]?.interval == ping.interval && old[link]?.timeout == ping.timeout
     }
     guard contents.new.totem.transport == .knet, !isSame else { return }
-    if let failure = loader.reload(as: .reloadingForPings) { warnings.append(failure.reason) }
+    if let failure = loader.reload(as: .reloadingAgain) { warnings.append(failure.reason) }
   }
 
   /// Makes the cluster run an old content that someone else restored.

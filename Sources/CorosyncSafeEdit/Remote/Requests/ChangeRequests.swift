@@ -72,7 +72,9 @@ struct VerifyLoad: NodeRequest {
     let failures: [LoadProblem]
     let warnings: [LoadProblem]
 
-    /// True if one more reload is needed, because the pings still follow the old token timeout.
+    /// True if one more reload is needed, which may also end the ``failures``.
+    ///
+    /// The pings still follow the old token timeout, or the votes of a removed member are expected.
     let needsReload: Bool
 
     /// True if the node was seen without quorum at any time during the change.
