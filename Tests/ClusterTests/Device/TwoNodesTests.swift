@@ -122,6 +122,18 @@ extension DeviceTests {
       try lab.expect(Self.alone)
     }
 
+    /// corosync-qnetd can crash while its clients restart, and the lab has to recover as systemd does.
+    @Test func theDeviceVotesAfterACrashOfItsServer() throws {
+      let pidFile = try "\(lab.cluster.labFolder)/nodes/qnetd/daemon.pid"
+      try lab.cluster.require("read -r pid _ <\(pidFile) && kill -s SEGV $pid", on: "qnetd")
+      #expect(try lab.add("ffsplit", "--force", "device-host-unreachable").status == 0)
+      try lab.startDevices()
+      try lab.expect(Self.complete)
+      #expect(try lab.edit(["qdevice", "remove", "--yes"]).status == 0)
+      lab.endDevices()
+      try lab.expect(Self.alone)
+    }
+
     /// Types the commands that `doctor` and `quorum expected` print.
     @Test func theSurvivorBesideADeadDeviceIsToldHowToGetQuorum() throws {
       #expect(try lab.add("ffsplit").status == 0)

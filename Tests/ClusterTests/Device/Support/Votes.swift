@@ -67,7 +67,9 @@ extension DeviceLab {
         + log.suffix(10).joined(separator: "\n")
     }
     let host = try? cluster.run(["corosync-qnetd-tool", "-lv"], on: "qnetd")
-    return (nodes + ["qnetd: \(host.map { "\($0)" } ?? "no answer")"]).joined(separator: "\n")
+    let hostLog = (try? cluster.log(of: "qnetd")) ?? []
+    return (nodes + ["qnetd: \(host.map { "\($0)" } ?? "no answer")"] + hostLog.suffix(10))
+      .joined(separator: "\n")
   }
 
   /// Waits until nodes have these votes.
