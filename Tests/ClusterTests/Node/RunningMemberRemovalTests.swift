@@ -3,8 +3,8 @@ import Testing
 
 /// The forced removal of a node whose corosync is still running.
 ///
-/// On real machines the token usually comes round before a reload ends. The nodes of a lab share
-/// their cores, so these tests slow the reload down.
+/// The expected votes stay too high if the token comes round before the reload ends. That is rare in
+/// a lab, whose nodes share their cores, so these tests slow the reload down.
 @Suite(.serialized, .enabled(if: Availability.canRunLab, "\(Availability.needsLab)"))
 struct RunningMemberRemovalTests {
   @Test(arguments: [["uno", "dos"], ["uno", "dos", "tres", "cuatro"]])
