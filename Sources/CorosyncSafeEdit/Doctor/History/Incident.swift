@@ -94,8 +94,8 @@ struct Incident: Sendable {
     return isWorst || hasHitSeveralNodes ? .severeOutage : .outage
   }
 
-  /// The number of lines about messages that were sent again.
-  var retransmits: Int { signs.retransmits }
+  /// True if messages were sent again, and more than a few.
+  var hasManyRetransmits: Bool { signs.showManyRetransmits }
 
   /// Returns the times at which a link between two nodes went down, from the log that has more.
   func timesDown(between pair: Set<UInt32>, on link: UInt8) -> [Double] {
@@ -122,6 +122,9 @@ extension [IncidentTimeline.Entry] {
     ]
     return contains { kinds.contains($0.kind) }
   }
+
+  /// True if there are more retransmits than a healthy cluster has now and then.
+  var showManyRetransmits: Bool { retransmits >= 10 }
 
   /// The number of logged retransmits, with a bound that keeps the conversion from trapping.
   var retransmits: Int {

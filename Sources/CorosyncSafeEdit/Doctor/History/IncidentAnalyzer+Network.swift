@@ -34,7 +34,7 @@ extension IncidentAnalyzer {
   }
 
   private var overload: Beginning? {
-    guard let faultyLinks, signs.retransmits >= 10 else { return nil }
+    guard let faultyLinks, signs.showManyRetransmits else { return nil }
     // After a cut, messages are sent again only for a moment. So if links were lost, the
     // retransmits show an overload only if they have lasted.
     let times = signs.filter { $0.kind == .retransmits }.map(\.time)

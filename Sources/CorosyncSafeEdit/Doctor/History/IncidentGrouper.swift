@@ -61,7 +61,14 @@ struct IncidentGrouper {
       }
       current.add(entry)
     }
-    return (groups + [current]).filter(\.isTrouble).map(\.signs)
+    return (groups + [current]).filter(\.isTrouble).map(\.signsOfTrouble)
+  }
+
+  /// The signs without occasional retransmits, which a healthy cluster logs too.
+  ///
+  /// They would date the incident too early, and make a node that died seem to have witnessed it.
+  private var signsOfTrouble: [Entry] {
+    signs.showManyRetransmits ? signs : signs.filter { $0.kind != .retransmits }
   }
 
   /// True if the group is an incident.
@@ -74,7 +81,7 @@ struct IncidentGrouper {
     if signs.contains(where: { !harmless.contains($0.kind) }) { return true }
     let isBrief = lastActivity - (signs.first?.time ?? 0) < Self.patienceAfterDelay
     if isBrief, beginsWithJoin || isFollowedByJoin { return false }
-    return signs.retransmits >= 10
+    return signs.showManyRetransmits
   }
 
   /// True if a sign of trouble belongs to the next incident, and not to this one.
@@ -83,9 +90,11 @@ struct IncidentGrouper {
     let canBeginIncident = role == .onset || entry.kind == .fenced
     // After a recovery, new trouble is a new incident.
     if canBeginIncident, hasRecovered, silence > 1 { return true }
+    // The same holds after harmless signs, such as those that come with a join.
+    if canBeginIncident, silence > Self.patienceAfterDelay, !isTrouble { return true }
     if entry.kind == .linkDown {
       let hitsSurvivors = hasLostMember && !affectedPairs.contains(entry.pair)
-      // So is a lost link between nodes that the loss of a member has spared.
+      // A lost link between nodes that the loss of a member has spared is a new incident too.
       if hitsSurvivors { return true }
       if isOnlyDelay { return silence > Self.patienceAfterDelay }
     }

@@ -209,8 +209,7 @@ struct NetworkDiagnosis {
     let watches = network.nodes.compactMap(\.watch)
     let count = watches.map(\.retransmits).reduce(0, +)
     let incident = network.incidents.last { $0.isOfNetwork && network.now - $0.end < 20 }
-    let loggedCount = incident?.retransmits ?? 0
-    let isConfirmedByLog = count > 0 && loggedCount >= 10
+    let isConfirmedByLog = count > 0 && incident?.hasManyRetransmits == true
     guard count >= 5 || isConfirmedByLog else { return nil }
     if network.usesMulticast {
       return .multicastLost(

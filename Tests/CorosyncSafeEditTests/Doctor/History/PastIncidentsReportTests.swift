@@ -197,4 +197,35 @@ struct PastIncidentsReportTests {
     logs.add(102, [2], "[MAIN  ] Node was shut down by a signal")
     #expect(logs.report.incidents.map(\.origin) == origins)
   }
+
+  /// A few retransmits are harmless at any time, and a burst of them when a node joins.
+  @Test(arguments: [(1, 85), (1, 94), (3, 99), (1, 100), (30, 85), (30, 94)])
+  func `harmless retransmits don't change the story of what follows`(count: Int, time: Int) {
+    func text(retransmits: Int, fault: (inout Logs) -> Void) -> String {
+      var logs = Logs()
+      logs.add(time - 1, [1, 3], "[QUORUM] Sync joined[1]: 2")
+      for _ in 0..<retransmits { logs.add(time, [1, 3], "[TOTEM ] Retransmit List: 1") }
+      fault(&logs)
+      return logs.text
+    }
+    func crash(_ logs: inout Logs) {
+      logs.lose(3, at: 100, seenBy: [1, 2])
+      logs.add(110, [3], Logs.start)
+    }
+    #expect(text(retransmits: count, fault: crash).contains("tres ended without a shutdown"))
+    let faults = [crash, { $0.cutOffTres(at: 100) }, { $0.flap(at: 100, link: 1) }]
+    for fault in faults {
+      #expect(text(retransmits: count, fault: fault) == text(retransmits: 0, fault: fault))
+    }
+  }
+
+  @Test func `a storm that begins with a join is the origin of the dropout that it leads to`() {
+    var logs = Logs()
+    logs.add(96, [1, 2], "[QUORUM] Sync joined[1]: 3")
+    for _ in 1...30 { logs.add(97, [1], "[TOTEM ] Retransmit List: 4a") }
+    logs.add(100, [1, 2, 3], "[TOTEM ] Token has not been received in 2888 ms")
+    logs.add(101, [1, 2, 3], "[TOTEM ] A processor failed, forming new configuration")
+    logs.add(107, [1, 2], "[QUORUM] Sync left[1]: 3")
+    #expect(logs.report.incidents.map(\.origin) == [.overload])
+  }
 }
