@@ -81,8 +81,10 @@ struct ProxmoxDoctorTests {
     try lab.require("corosync-edit verify")
   }
 
-  @Test func aPmxcfsThatHasLeftAfterAFullDiskIsRestarted() throws {
-    let lab = try LabCluster.withSSH(["--like-hosts"])
+  /// On a host, the next write of pve-ha-lrm hangs in such a pmxcfs, and then lookups hang too.
+  @Test(arguments: [false, true])
+  func aPmxcfsThatHasLeftAfterAFullDiskIsRestarted(hasStatusWriter: Bool) throws {
+    let lab = try LabCluster.withSSH([hasStatusWriter ? "--like-hosts" : "--pmxcfs"])
     defer { lab.takeDown() }
     let disk = "/var/lib/pve-cluster"
     try lab.require(
@@ -93,10 +95,11 @@ struct ProxmoxDoctorTests {
       ! cat /dev/zero >\(disk)/filler
       """)
     try lab.require("head -c 90000 /dev/zero >/etc/pve/during", on: "dos")
-    let words = "uno: pmxcfs has left the cluster"
-    let report = try lab.doctor(on: "dos", saying: words)
+    let hasLeft = "uno: pmxcfs has left the cluster"
+    let hangs = "uno: pmxcfs does not respond"
+    let report = try lab.doctor(on: "dos", saying: hasStatusWriter ? hangs : hasLeft)
     try lab.require("rm \(disk)/filler")
-    try lab.require("corosync-edit verify", on: "dos", status: 1, prints: words)
+    try lab.require("corosync-edit verify", on: "dos", status: 1, prints: hasLeft)
     try lab.followHints(of: report, on: "dos")
     try lab.require("until [ -s /etc/pve/during ]; do sleep 1; done; corosync-edit verify")
   }
