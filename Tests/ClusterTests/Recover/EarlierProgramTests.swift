@@ -87,6 +87,26 @@ import Testing
     }
   }
 
+  @Test(.enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))
+  func aSetupOfTheQuorumDeviceIsFinished() throws {
+    let lab = try lab("7/device-setup", ["--qnetd"])
+    defer { lab.takeDown() }
+    #expect(try recover(lab, members: ["uno", "dos"]).contains("host: qnetd"))
+    for node in ["uno", "dos"] { #expect(try lab.partition(of: node)?.hasAllVotes == true) }
+  }
+
+  /// The record says that the host had no certificate for the cluster, so none stays there.
+  @Test(.enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))
+  func aSetupOfTheQuorumDeviceIsRolledBack() throws {
+    let lab = try lab("7/device-setup", ["--qnetd"])
+    defer { lab.takeDown() }
+    let certificate = "/etc/corosync/qnetd/nssdb/cluster-records.crt"
+    try lab.require("echo signed >\(certificate)", on: "qnetd")
+    try lab.require("corosync-edit recover --back")
+    #expect(try !lab.commonFile(of: ["uno", "dos"]).contains("device"))
+    try lab.require("test ! -e \(certificate)", on: "qnetd")
+  }
+
   /// The dead link works again, and the deadline is long past.
   @Test func aHeldChange() throws {
     let lab = try lab("6/held", [])

@@ -80,7 +80,7 @@ struct EarlierJobRecordsTests {
 
   @Test(arguments: [
     "4/renumbering-quorate", "4/renumbering-all", "4/separation", "4/device-move",
-    "5/device-timeout",
+    "5/device-timeout", "7/device-setup",
   ])
   func everyFieldIsRead(ofCluster name: String) throws {
     try expectEveryField(ofRecordIn: "\(name)/uno")
