@@ -135,7 +135,8 @@ extension CheckDescription {
       .memberRemoved,
       """
       A node that is still a member is removed. It continues as a separate cluster, and the other \
-      nodes can lose quorum for some seconds.
+      nodes can lose quorum for some seconds. With transport udp it would stay a member, so the \
+      check can't be overridden there.
       """),
     CheckDescription(.neverQuorate, "The cluster would be inquorate even with all nodes online."),
     CheckDescription(

@@ -1,3 +1,4 @@
+import Glibc
 import TestSupport
 import Testing
 
@@ -16,6 +17,58 @@ struct RunningMemberRemovalTests {
     try removeLast(of: ["uno", "dos"], ["--like-hosts"]) { lab in
       try lab.require("touch /etc/pve/written")
     }
+  }
+
+  /// A rollback would need a writable `/etc/pve`, which only the end of the removal brings back.
+  @Test(.needsPmxcfs) func ctrlCLeavesTheLastProxmoxNodeQuorate() throws {
+    try interruptRemovalFromPair(with: SIGINT) { _, result in
+      #expect(result.status == 0 && result.errors.contains("despite the interruption"), "\(result)")
+    }
+  }
+
+  @Test(.needsPmxcfs) func recoverMakesTheSecondReloadOfAKilledCommand() throws {
+    try interruptRemovalFromPair(with: SIGKILL) { lab, _ in
+      try lab.require("until corosync-quorumtool -s | grep -q 'Activity blocked'; do sleep 1; done")
+      try lab.require("corosync-edit doctor", status: 1, prints: "run: corosync-edit recover")
+      try lab.require("corosync-edit recover")
+    }
+  }
+
+  /// Sends a signal just after the reload; after `check`, uno must be quorate alone.
+  private func interruptRemovalFromPair(
+    with signal: Int32, then check: (LabCluster, CommandResult) throws -> Void
+  ) throws {
+    let lab = try LabCluster.withSSH(["--nodes", "2", "--like-hosts"])
+    defer { lab.takeDown() }
+    try slowDownReloads(on: "uno", in: lab)
+    let words = ["node", "remove", "dos", "--force", "member-removed", "--yes", "--verbose"]
+    let program = try lab.start(LabCluster.program + words, on: "uno")
+    try program.waitForMessage("waiting for every member")
+    kill(program.id, signal)
+    try check(lab, program.wait())
+    #expect(try votes(on: "uno", in: lab) == Votes(1, of: 1, needed: 1))
+    try lab.require("touch /etc/pve/written && corosync-edit verify")
+  }
+
+  @Test func votesThatStayExpectedAreNamed() throws {
+    let file = try LabCluster.configuration(["--nodes", "4"])
+      .replacing("provider:", with: "expected_votes_tracking: 1\nprovider:")
+    let lab = try LabCluster.withSSH(["--nodes", "4"], file: file)
+    defer { lab.takeDown() }
+    try lab.require(
+      "corosync-edit node remove cuatro --force member-removed --yes",
+      prints: "still expects the votes of the removed node")
+  }
+
+  @Test func aMulticastMemberCannotBeForcedOut() throws {
+    let file = try LabCluster.configuration().replacing("transport: knet", with: "transport: udp")
+      .replacing(/crypto_\w+: \w+/, with: "")
+    let lab = try LabCluster.withSSH(file: file)
+    defer { lab.takeDown() }
+    try lab.require(
+      "corosync-edit node remove tres --force member-removed --yes", status: 1,
+      prints: "a removed node stays a member")
+    try lab.require("corosync-edit node remove tres --stop --yes")
   }
 
   /// Without ssh, the node that makes the change also verifies it alone.

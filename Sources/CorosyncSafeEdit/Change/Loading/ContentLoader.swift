@@ -271,6 +271,13 @@ struct ContentLoader: ReadsLocalNode {
       }
     }
     problems += copyFaults.map { LoadProblem($0.reason) }
+    // A second reload follows, whose result takes the place of this one.
+    if wait.expectsRemovedVotes {
+      warnings.append(
+        LoadProblem(
+          "corosync still expects the votes of the removed node, as with expected_votes_tracking; "
+            + "to see how many nodes can fail: \(here: "corosync-edit quorum show")"))
+    }
     if wait.lastState?.quorum?.isQuorate == false {
       warnings.append(LoadProblem("the cluster is not quorate"))
     }

@@ -15,12 +15,28 @@ struct ChangeOfOneFile: WrittenChange, UsesEditContext {
 
   mutating func loadAndVerify() -> [String] {
     guard let cluster else { return [] }
+    let loading = context.with(
+      observer: ConfirmedObserver(base: observer, isInterruptible: isInterruptible))
     load =
-      observer.interruption.map { ContentLoadResult(reasons: [$0], wasInterrupted: true) }
-      ?? context.loader(cluster: cluster).loadAndVerify(
+      loading.observer.interruption.map { ContentLoadResult(reasons: [$0], wasInterrupted: true) }
+      ?? loading.loader(cluster: cluster).loadAndVerify(
         edit.candidate, over: edit.live, before: edit.state, isJustWritten: true, recordingIn: held,
         &warnings)
+    if !isInterruptible, observer.interruption != nil, load.reasons.isEmpty {
+      warnings.append(
+        "the removal was completed despite the interruption, because a rollback of the shared file "
+          + "would have needed the removed node's vote")
+    }
     return load.reasons
+  }
+
+  /// False if the shared file has lost a running member.
+  ///
+  /// pmxcfs reloads by itself. No write succeeds from then on until that member has left, and the
+  /// others expect its votes no more.
+  private var isInterruptible: Bool {
+    let removal = MemberRemovalWatch(of: edit.candidate, over: edit.live, before: edit.state)
+    return !(store.backend.distributes && removal.removesMember)
   }
 
   /// Returns a warning unless the file is seen to still have the new content.

@@ -116,6 +116,10 @@ extension ChangePlan {
   {
     self = try Self.choose(situation, methods, options)
     checks.warnings = situation.warnings
+    // A job stops the nodes that it removes.
+    if case .command = options.perChange.role, !phases.contains(.stopAll) {
+      try WritePreflight.refuseToDropMulticastMember(edit)
+    }
     guard isAccepted else {
       var refused = edit
       refused.missingMethod = Self.missingMethod(in: situation, besides: methods, options)

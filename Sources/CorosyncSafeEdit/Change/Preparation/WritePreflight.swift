@@ -1,3 +1,5 @@
+import CorosyncConf
+
 /// The checks of this node before any content is written: by a command, a job or a series.
 ///
 /// Add a check that must hold for all of them to ``check(_:)``. ``Commit`` calls that before it
@@ -19,6 +21,20 @@ struct WritePreflight {
     try Self.refuseToCutOff(edit, leavingOthers: leavesOthers)
     // The write would fail too, but the store can't tell this fault from a loss of quorum.
     if isPmxcfsStuck { throw .objected([.pmxcfsNotJoined]) }
+  }
+
+  /// Throws if a change removes a running node that no nodelist can keep out.
+  ///
+  /// With multicast it stays a member with the old file, so neither the change nor its rollback could
+  /// be verified.
+  static func refuseToDropMulticastMember(_ edit: PreparedEdit) throws(SafeEditError) {
+    let dropsMember = edit.plan.hazards.contains { $0.id == .memberRemoved }
+    guard dropsMember, edit.live.totem.transport == .udp, let state = edit.state else { return }
+    let dropped = edit.live.nodes(in: state.joinedIDs.subtracting(edit.candidate.nodeIDs))
+    throw .impossible(
+      "corosync is still running on \(list(dropped.map { escaped($0.label) })); with transport udp, "
+        + "a removed node stays a member",
+      instead: "stop corosync there first, then remove it; \"node remove --stop\" does both")
   }
 
   /// Throws if only this node would make a change that all nodes must make at the same time.

@@ -72,12 +72,29 @@ struct ChangeRecovery: UsesEditContext {
       defer { removeGuardUnit() }
       return Recovery(entry: entry, result: try finishByRule(held, isKeeping: isKeeping))
     }
+    try regainQuorum(afterRemovalBy: held.entry)
     let (live, removed) = try rethrowing(removeLeftovers(of: held))
     var warnings: [String] = []
     let result =
       isKeeping ? try finishOrKeep(held, live, &warnings) : try finishOrUndo(held, live, &warnings)
     return Recovery(
       entry: entry, result: result, removedFiles: removed.map(\.string), warnings: warnings)
+  }
+
+  /// Makes the second reload of a ``MemberRemovalWatch``, without which pmxcfs stays read-only.
+  private func regainQuorum(afterRemovalBy entry: JournalEntry) throws(SafeEditError) {
+    guard store.backend.distributes, let cluster, let state = try clusterState(),
+      state.quorum?.isQuorate == false
+    else { return }
+    let live = try liveConfiguration()
+    let old = configuration(try rethrowing(store.journal.oldBytes(of: entry.id)))
+    let removal = MemberRemovalWatch(
+      of: live, over: old, before: state.expecting(entry.change.members ?? []))
+    guard state.loadedVersion == live.configVersion, removal.needsReload(in: state) else { return }
+    // A failure shows when the shared file is locked.
+    _ = context.loader(cluster: cluster).reload(as: .reloadingAgain)
+    _ = try? cluster.wait(within: .seconds(5)) { $0.quorum?.isQuorate == true }
+    context.awaitOwnPmxcfs()
   }
 
   /// The file, and which of a change's contents it has; nil for any other content.

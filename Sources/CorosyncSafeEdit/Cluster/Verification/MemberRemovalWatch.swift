@@ -10,7 +10,11 @@ struct MemberRemovalWatch {
   /// The time in which an announcement that has waited for the new membership arrives.
   private static let timeToAnnounce = Duration.seconds(2)
 
-  private let removed: Set<NodeID>
+  /// The nodes that the reload takes out of the file.
+  private let unlisted: Set<NodeID>
+
+  /// Those of them that were seen as members.
+  private var removed: Set<NodeID>
   private let content: Configuration
 
   /// The time since which the removed nodes are gone; nil while one of them is a member.
@@ -18,13 +22,18 @@ struct MemberRemovalWatch {
 
   /// Creates the watch for a reload of `content` over `former`; `before` is the cluster until then.
   init(of content: Configuration, over former: Configuration, before: ClusterState?) {
-    let others = before.map { $0.joinedIDs.subtracting([$0.localNode]) } ?? []
-    removed = others.intersection(former.nodeIDs).subtracting(content.nodeIDs)
+    unlisted = former.nodeIDs.subtracting(content.nodeIDs)
+    removed = unlisted.intersection(before?.peers ?? [])
     self.content = content
   }
 
+  /// True if the reload removes a node that is a member.
+  var removesMember: Bool { !removed.isEmpty }
+
   /// Notes a state; returns true once the removed nodes have left, and the votes are final.
   mutating func isSettled(in state: ClusterState, at time: Duration) -> Bool {
+    // A rollback can remove a node that has joined only after the change.
+    removed.formUnion(unlisted.intersection(state.peers))
     guard removed.isDisjoint(with: state.joinedIDs) else { return false }
     let start = goneSince ?? time
     goneSince = start
@@ -33,8 +42,17 @@ struct MemberRemovalWatch {
 
   /// True if the removed nodes have left, and their votes are still expected.
   func needsReload(in state: ClusterState) -> Bool {
-    guard !removed.isEmpty, removed.isDisjoint(with: state.joinedIDs), let quorum = state.quorum
-    else { return false }
+    guard removesMember, removed.isDisjoint(with: state.joinedIDs) else { return false }
+    return state.expectsMoreVotes(than: content)
+  }
+}
+
+extension ClusterState {
+  fileprivate var peers: Set<NodeID> { joinedIDs.subtracting([localNode]) }
+
+  /// True if the daemon expects more votes than a content gives, although it has no other members.
+  func expectsMoreVotes(than content: Configuration) -> Bool {
+    guard let quorum, joinedIDs.isSubset(of: content.nodeIDs) else { return false }
     return quorum.expectedVotes > QuorumSettings(content).count.expectedVotes
   }
 }
