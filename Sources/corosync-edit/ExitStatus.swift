@@ -69,7 +69,7 @@ extension SafeEditError {
     case .unfinished: .uncertain
     case .edit, .refused, .staleCandidate, .declined, .workDeclined, .interrupted, .outrun, .busy,
       .migration, .unfinishedSeries, .seriesBusy, .seriesElsewhere, .differentFiles, .objected,
-      .nodeRefused, .awaitsConfirmation:
+      .nodeRefused, .awaitsConfirmation, .clusterChanged:
       .refused
     }
   }

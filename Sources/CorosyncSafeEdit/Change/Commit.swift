@@ -174,6 +174,20 @@ extension Commit {
     return OneFile(context: context, request: request, isRepeated: attempt.isRepeated)
   }
 
+  /// Throws ``SafeEditError/clusterChanged`` unless the checks of a change still hold on all nodes.
+  func recheck(_ edit: PreparedEdit, on files: (any FilesToChange)?, _ request: EditRequest)
+    throws(SafeEditError)
+  {
+    // If another program has changed the file, the write notices that, and waits for its end.
+    guard edit.state != nil, try readFile().bytes == edit.snapshot.bytes else { return }
+    let own = Recheck(checked: edit) { () throws(SafeEditError) in
+      try ChangePreparation(context: context).prepare(request)
+    }
+    // This node comes first: if it has lost a member, the wait for that one would be in vain.
+    guard own.holds(), files?.checksOfNodesHold() ?? true else { throw .clusterChanged }
+    if let reason = observer.interruption { throw .interrupted(reason) }
+  }
+
   /// Brings a checked content into effect, or rolls it back.
   ///
   /// If another program was faster, waits for its change and returns nil.
@@ -182,7 +196,10 @@ extension Commit {
   ) throws(SafeEditError) -> EditOutcome? {
     // pmxcfs replaces these copies at once, and this program may not live to see that.
     _ = saveCopies(replacedBy: edit)
-    guard var change = try files.write(edit) else {
+    let written = try files.write(edit) { () throws(SafeEditError) in
+      try recheck(edit, on: files, request)
+    }
+    guard var change = written else {
       observer.report(.startingOver)
       try files.waitForOtherChange()
       return nil

@@ -45,6 +45,11 @@ package struct ExpectedVotesSetter {
     before.isQuorate && before.highestExpectedVotes == votes && before.expectedVotes == votes
   }
 
+  /// True if the members and votes are still those that were checked, as they may not be after a question.
+  package func isCurrent() throws(RuntimeError) -> Bool {
+    try runtime.quorumStatus(within: Self.limit) == before
+  }
+
   /// Sets the number, and waits until this node uses it.
   package func carryOut() throws(RuntimeError) -> Outcome {
     guard try runtime.setExpectedVotes(votes, within: Self.limit) else { return .refused }

@@ -4,6 +4,8 @@ import CorosyncStore
 
 /// Shows the user a change, and asks for a confirmation.
 struct ChangeReporter: EditObserver {
+  static let checkingAgain = "the cluster has changed meanwhile; checking again"
+
   private let screen: PlanScreen
   private let composer: PlanComposer
 
@@ -155,6 +157,7 @@ struct ChangeReporter: EditObserver {
       console.complain(
         "warning: \(damaged.error); the record of this multi-step change was moved to \"\(path)\", and "
           + "its remaining steps are cancelled")
+    case .checkingAgain: console.note(Self.checkingAgain)
     case .startingOver:
       console.note("the file was changed by someone else; starting over")
       signals?.mayEnd()

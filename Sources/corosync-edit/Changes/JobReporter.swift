@@ -22,14 +22,13 @@ struct JobReporter {
     printer = JobPrinter(path: path, screen: screen)
     asks = !isConfirmed && !options.isDryRun
     let signals = StopSignals(ofJob: console)
-    // The user is asked once about the whole job, and not about each of its changes.
     reporter = ChangeReporter(
-      PlanComposer(), of: path, on: screen, isConfirmed: true, signals: signals)
+      PlanComposer(), of: path, on: screen, isConfirmed: !asks, signals: signals)
     // The steps of the job make their own changes, so the request has no operations.
     runner = try JobRunner(
       for: EditRequest(.operations([])), path: files?.file,
       state: files?.stateDir.map { FilePath($0) }, options: options,
-      observer: ConfirmedObserver(reportingTo: reporter))
+      observer: ConfirmedObserver(ofJobReportingTo: reporter))
   }
 
   /// Sets up the runner of a job that changes the running cluster of the target file.

@@ -34,10 +34,7 @@ extension ChangeMember {
   ///
   /// The content itself has already been checked.
   func check(_ candidate: CheckChange) throws -> CheckChange.Reply {
-    var editor = editor(forcing: candidate.forced)
-    if let running = candidate.runningFile {
-      editor = SafeEditor(editor.context.planning(from: editor.configuration(Array(running))))
-    }
+    let editor = try editorToCheck(candidate)
     func prepare() throws(SafeEditError) -> PreparedEdit {
       let base = try editor.readFile().bytes
       let content = EditRequest.Content.candidate(Array(candidate.bytes), base: base)
@@ -54,9 +51,24 @@ extension ChangeMember {
       ChangePreparation(context: editor.context).waitForLinks()
       edit = try prepare()
     }
+    recheck = Recheck(checked: edit, prepare: prepare)
     return CheckChange.Reply(
       objections: try objections(to: edit, candidate, editor),
       keyFile: editor.options.host?.keyDigest(of: edit.candidate))
+  }
+
+  /// Returns an editor that reads the content from which the sender has made a change.
+  private func editorToCheck(_ candidate: CheckChange) throws -> SafeEditor {
+    let editor = editor(forcing: candidate.forced)
+    if let running = candidate.runningFile {
+      return SafeEditor(editor.context.planning(from: editor.configuration(Array(running))))
+    }
+    guard try SharedFileUpdate(store: live.store).awaitArrival() else {
+      throw NodeRefusal(
+        "its pmxcfs has not received the previous change; to find the cause: "
+          + "\(here: "corosync-edit doctor")")
+    }
+    return editor
   }
 
   /// Returns the objections of the first check that has any, since later ones often only repeat them.

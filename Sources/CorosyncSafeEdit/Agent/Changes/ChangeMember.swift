@@ -47,6 +47,9 @@ final class ChangeMember {
   /// the agent exits, it closes the record itself if the series has ended.
   var hasKeptSeries = false
 
+  /// The checks of the change that this node has checked last; nil if there is none.
+  var recheck: Recheck?
+
   /// The change in progress; nil before it is recorded, and after it is closed.
   var staged: RecordedChange?
   var rehearsal: (any RunningRehearsal)?

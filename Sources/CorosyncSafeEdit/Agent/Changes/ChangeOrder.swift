@@ -25,7 +25,8 @@ extension ChangeOrder {
 
 extension ChangeMember {
   static let orders: [any ServedRequest.Type] = [
-    Settle.self, CheckChange.self, ReplaceEdit.self, RecordSettingsInUse.self, StageChange.self,
+    Settle.self, CheckChange.self, RepeatChecks.self, ReplaceEdit.self, RecordSettingsInUse.self,
+    StageChange.self,
     PlaceChange.self, ReloadMembers.self, VerifyLoad.self, WriteRollback.self,
     RestoreExactContent.self, CommitChange.self, AwaitConfirmation.self, CloseChange.self,
     PassDecision.self, ExcuseOfflineNodes.self, EndSeries.self, BindSockets.self,
@@ -44,6 +45,10 @@ extension Settle: ChangeOrder {
 
 extension CheckChange: ChangeOrder {
   func perform(by member: ChangeMember) throws -> Reply { try member.check(self) }
+}
+
+extension RepeatChecks: ChangeOrder {
+  func perform(by member: ChangeMember) -> Bool { member.recheck?.holds() ?? false }
 }
 
 extension ReplaceEdit: ChangeOrder {

@@ -142,7 +142,15 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     if !all.isEmpty { throw .objected(all) }
   }
 
-  func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)? {
+  func checksOfNodesHold() -> Bool {
+    group.ask(RepeatChecks(), within: ChangeOfAllNodes.stepLimit).allSatisfy { _, answer in
+      answer.reply == true
+    }
+  }
+
+  func write(_ edit: PreparedEdit, after recheck: () throws(SafeEditError) -> Void)
+    throws(SafeEditError) -> (any WrittenChange)?
+  {
     let id = EntryID(time: clock.now(), number: number)
     // The rollback needs the next higher version.
     guard let version = edit.candidate.configVersion, version < UInt64(Int64.max) else {
@@ -158,8 +166,8 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       let bytes = try rethrowing(shared.read()).bytes
       // If the shared file or a node's copy differs, another program was faster.
       guard bytes == edit.snapshot.bytes, contents == [Data(bytes)] else { return nil }
-      if let reason = observer.interruption { throw .interrupted(reason) }
     }
+    try recheck()
     observer.report(.willWrite)
     isStaged = try stage(edit, as: id, rollbackVersion: version + 1)
     guard isStaged else { return nil }

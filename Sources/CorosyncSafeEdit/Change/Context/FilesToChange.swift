@@ -11,10 +11,14 @@ protocol FilesToChange {
   /// Lets the nodes check a change; throws their objections.
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> NodeChecks
 
+  /// True if the ``Recheck`` holds on each node that has checked the change for itself.
+  func checksOfNodesHold() -> Bool
+
   /// Records the change and replaces the files; returns nil if another program was faster.
   ///
-  /// No file was replaced if this returns nil or throws.
-  func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)?
+  /// `recheck` is called after the wait for locks. No file was replaced if this returns nil or throws.
+  func write(_ edit: PreparedEdit, after recheck: () throws(SafeEditError) -> Void)
+    throws(SafeEditError) -> (any WrittenChange)?
 
   /// Waits until the program that was faster has finished, and keeps the connections for the next
   /// attempt.

@@ -9,8 +9,7 @@ struct ReloadWithoutChange: UsesEditContext {
   ///
   /// With `showingPlan`, the observer is shown the change before the reload, or is asked.
   func run(showingPlan: Bool) throws(SafeEditError) -> ReloadOutcome? {
-    guard let cluster, let edit = try check() else { return nil }
-    if showingPlan { try present(reviewed(edit)) }
+    guard let cluster, let edit = try showingPlan ? confirmedReload() : check() else { return nil }
     if options.isDryRun {
       return ReloadOutcome(of: edit, reasons: ["a dry run makes no reload"], state: edit.state)
     }
@@ -26,9 +25,28 @@ struct ReloadWithoutChange: UsesEditContext {
       warnings: warningsOfRecord)
   }
 
-  private func present(_ edit: PreparedEdit) throws(SafeEditError) {
-    if options.isDryRun { return observer.report(.planned(edit.preview)) }
-    guard observer.confirm(edit.preview) else { throw .declined(edit) }
+  /// Returns a result of ``check()`` to which the observer has agreed, and which is still current.
+  ///
+  /// After a person's answer all checks are repeated, since a reload loads what was edited meanwhile.
+  private func confirmedReload() throws(SafeEditError) -> PreparedEdit? {
+    var confirmed: PreparedEdit?
+    for _ in 1...ChangeAttempt.limit {
+      guard let edit = try check().map(reviewed) else { return nil }
+      if options.isDryRun {
+        observer.report(.planned(edit.preview))
+        return edit
+      }
+      if let confirmed {
+        if edit.bytes == confirmed.bytes, edit.isCovered(by: confirmed) { return edit }
+        observer.report(.checkingAgain)
+      }
+      let start = clock.uptime()
+      guard observer.confirm(edit.preview) else { throw .declined(edit) }
+      let wasAnsweredAtOnce = clock.uptime() - start < .milliseconds(500)
+      if wasAnsweredAtOnce { return edit }
+      confirmed = edit
+    }
+    throw .clusterChanged
   }
 
   /// Returns the result of ``check()`` with what its plan needs; a review never refuses a reload.

@@ -7,7 +7,7 @@
 /// }
 /// ```
 ///
-/// It is asked again if someone else changes the cluster meanwhile, and the plan differs then. A
+/// It is asked again if the cluster changes meanwhile, and the plan then has something new. A
 /// dry run does not ask.
 public struct AskingObserver: EditObserver {
   private let agrees: @Sendable (ChangePreview) -> Bool

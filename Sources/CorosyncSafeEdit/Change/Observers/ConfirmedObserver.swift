@@ -12,6 +12,9 @@ package struct ConfirmedObserver: EditObserver {
   /// True if the base observer is shown the plans of the work, which it has not seen yet.
   var showsPlans = false
 
+  /// True if the base observer decides about a plan that takes the place of the confirmed one.
+  var passesQuestions = false
+
   /// Returns false to pause a series before a step.
   var allowsStep: @Sendable (SeriesStep) -> Bool = { _ in true }
 
@@ -19,6 +22,7 @@ package struct ConfirmedObserver: EditObserver {
   package var showsWaits: Bool { base.showsWaits }
 
   package func confirm(_ plan: ChangePreview) -> Bool {
+    if passesQuestions { return base.confirm(plan) }
     if showsPlans, let edit = plan.edit { base.report(.planned(edit.preview)) }
     return true
   }
@@ -44,6 +48,8 @@ package struct ConfirmedObserver: EditObserver {
 }
 
 extension ConfirmedObserver {
-  /// Creates an observer that passes on all events and interruptions.
-  package init(reportingTo base: any EditObserver) { self.init(base: base) }
+  /// Creates the observer of a job whose plan the caller shows itself; only a new plan is asked about.
+  package init(ofJobReportingTo base: any EditObserver) {
+    self.init(base: base, passesQuestions: true)
+  }
 }

@@ -30,6 +30,8 @@ public indirect enum EditEvent: Sendable {
   case setAside(DamagedEntry, at: String)
   /// The file changed in the meantime, so the change is made again from the current content.
   case startingOver
+  /// Members, links or votes have changed since the plan was made, so it is made and checked again.
+  case checkingAgain
   /// The agents on these nodes have responded, this node first; `version` is this node's
   /// `config_version`.
   ///

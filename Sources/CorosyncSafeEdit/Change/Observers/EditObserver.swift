@@ -2,7 +2,7 @@
 public protocol EditObserver: Sendable {
   /// Returns true to carry out a change, a reload, a restart, a job or a repair that passes all checks.
   ///
-  /// It is asked again if someone else changes the cluster meanwhile, and the plan differs then. A
+  /// It is asked again if the cluster changes meanwhile, and the plan then has something new. A
   /// dry run does not ask, and neither does a restart that was part of a confirmed plan.
   func confirm(_ plan: ChangePreview) -> Bool
 

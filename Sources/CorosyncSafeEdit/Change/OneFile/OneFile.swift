@@ -52,9 +52,13 @@ struct OneFile: FilesToChange, UsesEditContext {
     return checks
   }
 
+  func checksOfNodesHold() -> Bool { true }
+
   /// Replaces the file; returns nil if another program was faster, and the change has to start
   /// over.
-  func write(_ edit: PreparedEdit) throws(SafeEditError) -> (any WrittenChange)? {
+  func write(_ edit: PreparedEdit, after recheck: () throws(SafeEditError) -> Void)
+    throws(SafeEditError) -> (any WrittenChange)?
+  {
     let replacesBackup = try shouldBecomeBackup(edit)
     let change = Change(
       command: request.command, oldVersion: edit.live.versionText,
@@ -65,10 +69,11 @@ struct OneFile: FilesToChange, UsesEditContext {
     // itself makes corosync reload.
     let ports = reservePorts(for: edit)
     defer { withExtendedLifetime(ports) {} }
+    let lock = try rethrowing(store.lock(waiting: options.lockLimit))
+    defer { lock.release() }
+    guard try rethrowing(store.openEntries()).isEmpty else { return nil }
+    try recheck()
     do throws(StoreError) {
-      let lock = try store.lock(waiting: options.lockLimit)
-      defer { lock.release() }
-      guard try store.openEntries().isEmpty else { return nil }
       try context.copies().keepOwn(telling: observer)
       observer.report(.willWrite)
       let written = try store.write(

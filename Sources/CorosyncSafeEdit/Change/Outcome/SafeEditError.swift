@@ -50,6 +50,8 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
   case interrupted(String)
   /// The file was changed by others during each of several attempts.
   case outrun(tries: Int)
+  /// Members, links or votes have changed after the checks, in each of several attempts.
+  case clusterChanged
   /// Another program is still changing the file.
   case busy(JournalEntry)
   /// An unfinished change could be neither completed nor rolled back.
@@ -109,6 +111,7 @@ public indirect enum SafeEditError: Error, Sendable, CustomStringConvertible {
     case .workDeclined(let reason), .interrupted(let reason): reason
     case .outrun(let tries):
       "the file was changed by others \(tries) times in a row"
+    case .clusterChanged: "the cluster's members, links or votes keep changing"
     case .busy(let entry):
       "process \(entry.process.id) is working on change \(entry.id)"
     case .unfinished(let entry, _):

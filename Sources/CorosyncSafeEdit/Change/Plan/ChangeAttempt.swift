@@ -24,7 +24,7 @@ struct ChangeAttempt {
     case overtaken(hadEdits: Bool)
   }
 
-  /// The number of times that a change is made again because others changed the file meanwhile.
+  /// The number of times that a change is made again because the file or the cluster has changed.
   static let limit = 20
 
   let scope: Scope
@@ -40,7 +40,7 @@ struct ChangeAttempt {
   ) throws(SafeEditError) -> Outcome {
     var scope = scope
     var isRepeated = false
-    for _ in 1...limit {
+    for number in 1...limit {
       let preflight = WritePreflight.awaitingFile(in: context)
       try context.refusingTypos(of: request).settle()
       do throws(SafeEditError) {
@@ -51,6 +51,9 @@ struct ChangeAttempt {
           scope = hadEdits ? .allMembers : .file
           isRepeated = true
         }
+      } catch .clusterChanged where number < limit {
+        // A step is checked just before it is made, so its plan is news to nobody.
+        if case .command = context.perChange.role { context.observer.report(.checkingAgain) }
       } catch {
         // A program that began during this attempt has died, and the next attempt settles its change.
         guard case .busy(let entry) = error,

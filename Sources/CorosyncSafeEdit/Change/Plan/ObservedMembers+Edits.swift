@@ -8,6 +8,10 @@ extension ObservedMembers {
   ///
   /// Returns nil, with nothing written, if another program was faster.
   func run(_ plan: ChangePlan) throws(SafeEditError) -> FileOutcome? {
+    // A single write is rechecked under its lock. The steps of a series know only their own part.
+    if plan.phases.first != .write {
+      try commit.recheck(situation.edit, on: files, situation.request)
+    }
     guard plan.phases.first == .restoreRunningFile, let transition = situation.transition else {
       return try bringIntoEffect(plan)
     }

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncStore
 
 /// Asks the observer about the plans of one request, and not twice about the same one.
 struct PlanConfirmation {
@@ -19,15 +20,23 @@ struct PlanConfirmation {
     confirmed = plan.edit
   }
 
-  /// True if the user has agreed to the same plan in an attempt that another change has overtaken.
-  ///
-  /// That counts only for operations. Even they can mean something else for the new content of the
-  /// file, as when the next free link has another number.
+  /// True if the user has agreed to the same plan in an earlier attempt.
   private func isConfirmedAlready(_ edit: PreparedEdit) -> Bool {
-    guard let confirmed, case .operations = request.content else { return false }
-    guard edit.handEdits.replaced.isEmpty else { return false }
+    guard let confirmed, startsLike(confirmed, edit) else { return false }
     return edit.checks.nodes == confirmed.checks.nodes && edit.restarts == confirmed.restarts
-      && edit.delivery == confirmed.delivery && edit.hasSameChangesAndFindings(as: confirmed)
+      && edit.delivery == confirmed.delivery && edit.isCovered(by: confirmed)
+  }
+
+  /// True if a change replaces nothing that the user has not seen.
+  ///
+  /// Only operations can be repeated on a file that another change has replaced meanwhile.
+  private func startsLike(_ confirmed: PreparedEdit, _ edit: PreparedEdit) -> Bool {
+    let shownEdits = confirmed.handEdits.replaced.map(\.bytes)
+    guard edit.handEdits.replaced.allSatisfy({ shownEdits.contains($0.bytes) }) else {
+      return false
+    }
+    if case .operations = request.content { return true }
+    return edit.snapshot.bytes == confirmed.snapshot.bytes
   }
 
   private func userConfirms(_ plan: ChangePlan) -> Bool {
@@ -39,13 +48,19 @@ struct PlanConfirmation {
 }
 
 extension PreparedEdit {
+  /// True if this change has the same effect as one that the user has seen, and no new warning.
+  ///
+  /// Even the same operations can have another effect, as when the next free link has another number.
+  func isCovered(by shown: PreparedEdit) -> Bool {
+    plan.steps == shown.plan.steps
+      && steps.map(\.title) == shown.steps.map(\.title)
+      && warningTexts.isSubset(of: shown.warningTexts)
+      && presentation?.review == shown.presentation?.review
+  }
+
   /// Findings are compared by their text, because their places move with other changes of the file.
-  fileprivate func hasSameChangesAndFindings(as other: PreparedEdit) -> Bool {
-    plan.steps == other.plan.steps
-      && steps.map(\.title) == other.steps.map(\.title)
-      && plan.hazards.map(\.message) == other.plan.hazards.map(\.message)
-      && newFindings.map(\.message) == other.newFindings.map(\.message)
-      && checks.warnings == other.checks.warnings
-      && presentation?.review == other.presentation?.review
+  private var warningTexts: Set<String> {
+    Set(plan.hazards.map(\.message)).union(newFindings.map(\.message))
+      .union(preflight.map(\.message)).union(checks.warnings)
   }
 }

@@ -6,7 +6,22 @@ import CorosyncStore
 /// pmxcfs leaves a copy alone that has the same bytes or a higher `config_version`. So the update
 /// causes no reload, and any node may make it at any time, even twice.
 struct SharedFileUpdate {
+  /// The time that an update may take to reach another node, on a network that loses packets.
+  private static let timeToArrive = Duration.seconds(15)
+
   let store: ConfigurationStore
+
+  /// Waits until this node's shared file is as new as its local copy; false if that takes too long.
+  ///
+  /// A write returns once the writer's own pmxcfs has applied it. The others get it later.
+  func awaitArrival() throws(StoreError) -> Bool {
+    guard store.backend.distributes else { return true }
+    let awaited = Self.version(of: try store.ownCopy().read().bytes)
+    let hasArrived = try store.clock.poll(every: .milliseconds(50), within: Self.timeToArrive) {
+      () throws(StoreError) in Self.version(of: try store.read().bytes) >= awaited ? true : nil
+    }
+    return hasArrived ?? false
+  }
 
   /// True if the shared file is older than a content of a change, or can't be read.
   func isDue(for content: RecordedContent, of entry: JournalEntry) -> Bool {

@@ -36,6 +36,13 @@ struct CheckChange: NodeRequest {
   var awaited: AwaitedReply { .checkOfFile }
 }
 
+/// Returns true if the ``Recheck`` of the node's last ``CheckChange`` holds.
+struct RepeatChecks: NodeRequest {
+  typealias Reply = Bool
+
+  var awaited: AwaitedReply { .checkOfFile }
+}
+
 /// Saves the node's file and replaces it, if it still has the edit; this is not recorded.
 struct ReplaceEdit: NodeRequest {
   let edit: Data

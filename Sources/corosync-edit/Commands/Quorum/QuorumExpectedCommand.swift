@@ -61,6 +61,10 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
     if dryRun {
       return try end(json.object("dry-run"), "dry run: nothing was changed", on: target.screen)
     }
+    guard try change.isCurrent() else {
+      console.note(ChangeReporter.checkingAgain)
+      return try run()
+    }
     try show(carryOut(change), of: change, on: target.screen, json)
   }
 
