@@ -71,7 +71,7 @@ struct JoinClusterJob: Job {
     return context.outsiders.filter { pacemakers.contains($0.name) }
   }
 
-  func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {
+  func repeatChecks(_ context: JobContext) throws(StepFailure) {
     let waiting: [ParticipantState] = try newcomers(context, services: [.corosync])
       .filter { !$0.runsFiles }.map { ($0.machine, $0.state) }
     try context.refuse(objections(to: waiting, joining: files(context).file, context))
@@ -195,7 +195,7 @@ private struct Newcomer {
 }
 
 /// The step that stops a cluster in which a new machine is alone, and the services that need it.
-private struct StopServicesOnNewcomers: JobStep {
+private struct StopServicesOnNewcomers: StoppingStep {
   let job: JoinClusterJob
   let title = "stop any standalone corosync there"
 
@@ -211,6 +211,8 @@ private struct StopServicesOnNewcomers: JobStep {
       + job.former.effectsOnDependents(.restart, on: names)
   }
 
+  func stoppedMachines(_ context: JobContext) -> [Participant] { context.outsiders }
+
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool { try running(context).isEmpty }
 
   func run(_ context: JobContext) throws(StepFailure) {
@@ -222,7 +224,7 @@ private struct StopServicesOnNewcomers: JobStep {
     for service in SystemService.stack {
       // corosync is always told to stop, whatever the state of its service says.
       let machines = running.filter { $0.state[service].isRunning || service == .corosync }
-      try context.perform(ControlService(service, .stop), on: machines.map(\.machine))
+      try context.stop(service, on: machines.map(\.machine))
     }
   }
 

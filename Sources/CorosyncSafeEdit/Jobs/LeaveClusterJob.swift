@@ -66,7 +66,7 @@ struct LeaveClusterJob: Job {
   var finalSteps: [any JobStep] { hasPacemaker ? [RemoveNodesFromPacemaker()] : [] }
 
   /// A member may have left since the plan, so that the others need the node that is to be stopped.
-  func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {
+  func repeatChecks(_ context: JobContext) throws(StepFailure) {
     guard !context.isForced(Preflight.Check.quorum), !context.isForced(RuleID.quorumLost),
       let offline = context.offlineNodes(replacedBy: .outsiders)
     else { return }
@@ -173,7 +173,7 @@ extension LeaveClusterJob {
 // MARK: The steps
 
 /// The step that stops and disables corosync and the services that need it on the leaving machines.
-private struct StopAndDisableServices: JobStep {
+private struct StopAndDisableServices: StoppingStep {
   let title: String
   let former: ServiceStatesBeforeJob
 
@@ -195,13 +195,18 @@ private struct StopAndDisableServices: JobStep {
     }
   }
 
+  func stoppedMachines(_ context: JobContext) -> [Participant] { context.outsiders }
+
+  func checkBeforeStop(_ context: JobContext) throws(StepFailure) {
+    try LeavePreflight.prepare(context).repeatChecks()
+  }
+
   func run(_ context: JobContext) throws(StepFailure) {
     let leaving = context.outsiders
-    if context.isResumed { try LeavePreflight.prepare(context).checkResumedJob() }
     try stopPacemaker(context)
     for service in SystemService.stack {
       let machines = former.machines(leaving, where: service, \.isInstalled)
-      try context.perform(ControlService(service, .stop), on: machines)
+      try context.stop(service, on: machines)
       try context.perform(ControlService(service, .disable), on: machines)
     }
     try controlStarters(.disable, context)
@@ -225,6 +230,7 @@ private struct StopAndDisableServices: JobStep {
   /// Stops Pacemaker, which has as much time to move its resources as its service gives it.
   private func stopPacemaker(_ context: JobContext) throws(StepFailure) {
     let machines = former.machines(context.outsiders, where: .pacemaker, \.isRunning)
+    try context.willStop(on: machines)
     let stopFailures = context.answers(of: machines, to: ControlService(.pacemaker, .stop))
       .failures()
     try context.wait(extra: .seconds(30 * 60)) { () throws(StepFailure) in

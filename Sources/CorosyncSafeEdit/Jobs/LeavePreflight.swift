@@ -36,7 +36,7 @@ struct LeavePreflight {
   }
 
   /// Repeats the checks of a new job, unless the nodes have left already.
-  func checkResumedJob() throws(StepFailure) {
+  func repeatChecks() throws(StepFailure) {
     let (live, state) = try context.cluster()
     let ids = state.joinedIDs.intersection(context.outsiders.map { NodeID(rawValue: $0.id) })
     if ids.isEmpty { return }

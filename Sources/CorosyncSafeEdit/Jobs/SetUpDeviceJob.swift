@@ -67,7 +67,7 @@ struct SetUpDeviceJob: Job {
 
   var finalSteps: [any JobStep] { [RemoveOldCertificates()] }
 
-  func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {
+  func repeatChecks(_ context: JobContext) throws(StepFailure) {
     if try StartDevice(job: self).isDone(context) { return }
     try refuseRestartOfNeededDevice(context)
     try Self.checkCluster(context.cluster().live, for: DeviceSettings(), context)
@@ -425,7 +425,7 @@ extension JobContext {
 }
 
 /// The step that starts corosync-qdevice, and waits until votequorum counts its votes on every node.
-private struct StartDevice: JobStep {
+private struct StartDevice: StoppingStep {
   let job: SetUpDeviceJob
   let title = "start corosync-qdevice, and wait until it votes"
 
@@ -437,6 +437,10 @@ private struct StartDevice: JobStep {
     let running = starting.filter { job.former.wasRunning(.device, on: $0) }
     return SystemService.device.effects(.restart(ofGroupWith: running.count), on: running)
       + SystemService.device.effects(.start, on: starting.filter { !running.contains($0) })
+  }
+
+  func stoppedMachines(_ context: JobContext) -> [Participant] {
+    job.former.machines(context.members, where: .device, \.isRunning)
   }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {

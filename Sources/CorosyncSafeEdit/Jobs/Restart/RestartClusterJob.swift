@@ -80,6 +80,7 @@ struct RestartClusterJob: Job {
   }
 
   func summaryOfUndoing(_ context: JobContext) -> String? {
+    guard context.mayHaveStoppedDaemons else { return nil }
     // The rollback of a new file leaves all machines as they were, which needs no summary.
     if replacesFile {
       let isChangedByOthers = (try? otherFiles(context))?.isEmpty == false
@@ -124,8 +125,7 @@ extension RestartClusterJob {
     _ machines: [Participant], giving file: Data? = nil, _ context: JobContext
   ) throws(StepFailure) {
     for service in SystemService.stack {
-      try context.perform(
-        ControlService(service, .stop), on: self.machines(machines, running: service))
+      try context.stop(service, on: self.machines(machines, running: service))
     }
     if let file { try context.perform(PutFiles(file, by: context.runner.command), on: machines) }
   }
@@ -147,10 +147,12 @@ extension RestartClusterJob {
 
   private func problemsOfCorosync(_ context: JobContext) throws(StepFailure) -> [Objection] {
     let members = context.members
+    // If a stop was refused for a link or a vote that has failed, no restart brings that back.
+    let needsOnlyMembers = context.hasRefusedStop
     let missing = try context.missingMembers(
       on: members, of: members, needsQuorum: wasQuorate,
-      needsLinks: !context.isForced(Preflight.Check.links))
-    guard missing.isEmpty else { return missing }
+      needsLinks: !needsOnlyMembers && !context.isForced(Preflight.Check.links))
+    guard missing.isEmpty, !needsOnlyMembers else { return missing }
     return try context.silentDevices(on: members.filter { nodesWithDeviceVote.contains($0.name) })
   }
 
@@ -244,7 +246,9 @@ extension RestartClusterJob {
       try start(context)
     } catch {
       // The nodes that don't start with the file get the former values, and then all others do.
-      guard let formerFile, let failed = try failedGroup(context) else { throw error }
+      guard !context.hasRefusedStop, let formerFile, let failed = try failedGroup(context) else {
+        throw error
+      }
       try stopForRollback(failed, giving: formerFile, context)
       try start(context)
       return try bringAll(to: formerFile, context)
@@ -316,7 +320,7 @@ extension RestartClusterJob {
 // MARK: The steps
 
 /// The step that stops nodes together, and starts them again.
-private struct StopAndStartNodes: JobStep {
+private struct StopAndStartNodes: StoppingStep {
   let job: RestartClusterJob
   let names: [String]
 
@@ -337,9 +341,12 @@ private struct StopAndStartNodes: JobStep {
       + job.former.effectsOnDependents(action, on: names)
   }
 
+  func stoppedMachines(_ context: JobContext) -> [Participant] {
+    context.members.filter { names.contains($0.name) }
+  }
+
   private func states(_ context: JobContext) throws(StepFailure) -> [ParticipantState] {
-    try context.states(
-      of: context.members.filter { names.contains($0.name) }, services: SystemService.stack)
+    try context.states(of: stoppedMachines(context), services: SystemService.stack)
   }
 
   private func needsStop(_ machine: Participant, _ state: MachineState) -> Bool {
@@ -353,15 +360,22 @@ private struct StopAndStartNodes: JobStep {
     }
   }
 
+  func checkBeforeStop(_ context: JobContext) throws(StepFailure) {
+    // A resumed job is checked in `run`, once the previous node is back.
+    if !context.isResumed { try job.checkBeforeStop(of: stoppedMachines(context), context) }
+  }
+
   func run(_ context: JobContext) throws(StepFailure) {
-    let states = try states(context)
-    if states.contains(where: { needsStop($0.machine, $0.state) }) {
-      // An earlier program may have died before the previous node was back, so that comes first.
-      let isRolling = names.count < context.members.count
-      if isRolling, context.isResumed { try job.start(context) }
-      try job.checkBeforeStop(of: states.map(\.machine), context)
+    let machines = stoppedMachines(context)
+    if try states(context).contains(where: { needsStop($0.machine, $0.state) }) {
+      if context.isResumed {
+        // An earlier program may have died before the previous node was back, so that comes first.
+        let isRolling = names.count < context.members.count
+        if isRolling { try job.start(context) }
+        try job.checkBeforeStop(of: machines, context)
+      }
       try PacemakerStateKeeper(job, context)?.save()
-      try job.stop(states.map(\.machine), giving: job.replacesFile ? job.file : nil, context)
+      try job.stop(machines, giving: job.replacesFile ? job.file : nil, context)
     }
     try job.start(context)
   }

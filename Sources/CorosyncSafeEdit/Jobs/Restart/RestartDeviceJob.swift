@@ -10,7 +10,7 @@ struct RestartDeviceJob: Job {
 
   var steps: [any JobStep] { groups.map { RestartDevices(names: $0) } }
 
-  func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {
+  func repeatChecks(_ context: JobContext) throws(StepFailure) {
     try Self.check(context.cluster().live, context)
   }
 
@@ -117,7 +117,7 @@ extension JobContext {
 }
 
 /// The step that stops corosync-qdevice on nodes, starts it, and waits for its vote.
-private struct RestartDevices: JobStep {
+private struct RestartDevices: StoppingStep {
   let names: [String]
   var title: String { "restart corosync-qdevice on \(list(names.map { escaped($0) }))" }
 
@@ -125,22 +125,23 @@ private struct RestartDevices: JobStep {
     SystemService.device.effects(.restart(ofGroupWith: names.count), on: names)
   }
 
-  private func machines(_ context: JobContext) -> [Participant] {
+  func stoppedMachines(_ context: JobContext) -> [Participant] {
     context.members.filter { names.contains($0.name) }
   }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
     let (live, _) = try context.cluster()
-    let outdated = try context.outdatedDevices(on: machines(context), besides: live)
-    let silent = try context.silentDevices(on: machines(context))
+    let outdated = try context.outdatedDevices(on: stoppedMachines(context), besides: live)
+    let silent = try context.silentDevices(on: stoppedMachines(context))
     return outdated.isEmpty && silent.isEmpty
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    try context.perform(ControlService(.device, .stop), on: machines(context))
-    try context.perform(ControlService(.device, .start), on: machines(context))
+    try context.stop(.device, on: stoppedMachines(context))
+    try context.perform(ControlService(.device, .start), on: stoppedMachines(context))
     do {
-      try context.wait { () throws(StepFailure) in try context.silentDevices(on: machines(context))
+      try context.wait { () throws(StepFailure) in
+        try context.silentDevices(on: stoppedMachines(context))
       }
     } catch  where context.interruption == nil {
       let host = try context.cluster().live.quorum.device?.net.host?.value ?? "HOST"
@@ -156,6 +157,6 @@ private struct RestartDevices: JobStep {
 
   /// The former settings are gone from the file, so this only leaves no service stopped.
   func undo(_ context: JobContext) throws(StepFailure) {
-    try context.perform(ControlService(.device, .start), on: machines(context))
+    try context.perform(ControlService(.device, .start), on: stoppedMachines(context))
   }
 }

@@ -28,6 +28,9 @@ struct RestartPreflight {
   /// Returns all objections to a restart with a file.
   func objections(to file: Configuration) throws(StepFailure) -> [Objection] {
     var objections = objectionsOfCluster(startingWith: change.new)
+    // This node does not see the links between two others.
+    let hasDeadLink = objections.contains { $0.id == Preflight.Check.links.rawValue }
+    if !hasDeadLink { objections += try objectionsOfLinksBetweenOthers() }
     objections += try objectionsOfMachines(to: file)
     objections += objectionsOfWorkloads
     objections += try objectionsOfPacemaker()
@@ -86,6 +89,14 @@ struct RestartPreflight {
       message: "after the restart, the members would not be quorate without \(list(offline))",
       advice: "first bring all nodes back online")
     return checks + [waiting]
+  }
+
+  private func objectionsOfLinksBetweenOthers() throws(StepFailure) -> [Objection] {
+    try context.states(of: context.members).flatMap { machine, seen -> [Objection] in
+      guard let state = seen.cluster?.state else { return [] }
+      return Preflight.findings(live: live, candidate: live, in: state)
+        .filter { $0.check == .links }.map { Objection($0).on(machine.name) }
+    }
   }
 
   private func membersAreQuorateAfterColdStart(with file: Configuration) -> Bool {

@@ -31,7 +31,7 @@ struct ShortenDeviceTimeoutJob: Job {
 
   var steps: [any JobStep] { groups.map { RestartDevicesWithTimeout(job: self, names: $0) } }
 
-  func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {
+  func repeatChecks(_ context: JobContext) throws(StepFailure) {
     try RestartDeviceJob.check(context.cluster().live, context)
   }
 
@@ -91,7 +91,7 @@ extension JobContext {
 }
 
 /// The step that restarts corosync-qdevice on nodes with the new timeout, and waits for its vote.
-private struct RestartDevicesWithTimeout: JobStep {
+private struct RestartDevicesWithTimeout: StoppingStep {
   let job: ShortenDeviceTimeoutJob
   let names: [String]
 
@@ -103,12 +103,12 @@ private struct RestartDevicesWithTimeout: JobStep {
     SystemService.device.effects(.restart(ofGroupWith: names.count), on: names)
   }
 
-  private func machines(_ context: JobContext) -> [Participant] {
+  func stoppedMachines(_ context: JobContext) -> [Participant] {
     context.members.filter { names.contains($0.name) }
   }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    let machines = machines(context)
+    let machines = stoppedMachines(context)
     let statuses = try context.deviceStatuses(on: machines).map(\.status)
     let haveNewTimeout = statuses.allSatisfy { $0.timeout == job.timeout }
     guard haveNewTimeout, try context.silentDevices(on: machines).isEmpty else { return false }
@@ -117,8 +117,8 @@ private struct RestartDevicesWithTimeout: JobStep {
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
-    let machines = machines(context)
-    try context.perform(ControlService(.device, .stop), on: machines)
+    let machines = stoppedMachines(context)
+    try context.stop(.device, on: machines)
     try context.perform(DeviceTask.setTimeout(milliseconds: job.timeout), on: machines)
     try context.perform(ControlService(.device, .start), on: machines)
     try context.wait { () throws(StepFailure) in try context.silentDevices(on: machines) }
@@ -128,11 +128,11 @@ private struct RestartDevicesWithTimeout: JobStep {
   /// A service that has the new timeout keeps it, because another restart would interrupt its vote.
   func undo(_ context: JobContext) throws(StepFailure) {
     try restoreMaps(context)
-    try context.perform(ControlService(.device, .start), on: machines(context))
+    try context.perform(ControlService(.device, .start), on: stoppedMachines(context))
   }
 
   private func restoreMaps(_ context: JobContext) throws(StepFailure) {
-    for machine in machines(context) {
+    for machine in stoppedMachines(context) {
       let former = job.formerTimeouts[machine.name]
       try context.perform(DeviceTask.setTimeout(milliseconds: former), on: [machine])
     }

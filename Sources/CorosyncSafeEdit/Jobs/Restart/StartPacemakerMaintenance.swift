@@ -15,6 +15,12 @@ struct StartPacemakerMaintenance: JobStep {
 
   /// The rollback is complete even if the mode has to stay on; the job's leftovers then say why.
   func undo(_ context: JobContext) throws(StepFailure) {
+    guard context.mayHaveStoppedDaemons else {
+      // Nothing was stopped, so Pacemaker must deal with a failed node as it would without the job.
+      let joined = try context.cluster().state.joinedIDs
+      context.machines.removeAll { !joined.contains($0.nodeID) }
+      return try job.setMaintenance(false, context)
+    }
     _ = try EndPacemakerMaintenance(job: job).endUnlessDisruptive(context)
   }
 }

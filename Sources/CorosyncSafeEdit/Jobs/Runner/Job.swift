@@ -20,10 +20,10 @@ protocol Job: Codable, Sendable {
   /// True if the job stops corosync on members, so that it must go on without one; by default false.
   var stopsMembers: Bool { get }
 
-  /// Repeats the checks of the plan that still apply, before an interrupted job goes on.
+  /// Repeats the checks of the plan that still apply, before a job is resumed or stops a daemon.
   ///
   /// A failure rolls the job back. Checks that the steps make anyway need not be repeated here.
-  func checkBeforeResuming(_ context: JobContext) throws(StepFailure)
+  func repeatChecks(_ context: JobContext) throws(StepFailure)
 
   /// Returns what it costs to resume the job without the machines that the user has left out.
   func warningsWithFewerMachines(_ context: JobContext) -> [String]
@@ -48,7 +48,7 @@ extension Job {
   var finalSteps: [any JobStep] { [] }
   var lastingSteps: [any JobStep] { steps }
   var stopsMembers: Bool { false }
-  func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {}
+  func repeatChecks(_ context: JobContext) throws(StepFailure) {}
   func warningsWithFewerMachines(_ context: JobContext) -> [String] { [] }
   func leftovers(_ context: JobContext) -> [Objection] { [] }
   func causeOfSilence(of machine: Participant) -> Objection? { nil }

@@ -32,6 +32,15 @@ final class JobContext {
   /// True once this program has completed a step.
   var hasMadeSteps = false
 
+  /// The cluster with which the checks before a stop compare; nil if the members have yet to be asked.
+  var views: MemberViews?
+
+  /// True once this program has told a daemon to stop.
+  var hasStoppedDaemons = false
+
+  /// True if the checks before a stop have failed, so that no step is to blame for the rollback.
+  var hasRefusedStop = false
+
   /// True if an earlier program has worked on the job.
   var isResumed = false
 
@@ -76,6 +85,9 @@ final class JobContext {
 
   /// False if the members' file is known to be as it was before the job.
   var mayHaveChangedFile: Bool { isResumed || !changes.isEmpty }
+
+  /// False if the job is known to have stopped no daemon.
+  var mayHaveStoppedDaemons: Bool { isResumed || hasStoppedDaemons }
 
   /// The checks that the user has overridden, now or when the job began.
   private var forced: Set<CheckName> {
@@ -186,6 +198,8 @@ final class JobContext {
   /// Adds a change to ``changes``; throws if it has failed.
   func note(_ change: EditOutcome) throws(StepFailure) {
     changes.append(change)
+    // The change has had checks of its own, and may have moved votes on purpose.
+    views = nil
     if change.hasFailed { throw StepFailure(change.reasons.map { Objection(message: $0) }) }
   }
 

@@ -121,13 +121,14 @@ public struct JobRunner: Sendable {
       let hasWork = plan.whyUnchanged == nil
       // A job that is past its point of no return has to go on, whatever these checks would say.
       if hasWork, !plan.isPastReturn {
+        if !options.isDryRun { context.views = MemberViews(askingMembersOf: context) }
         if !isPartOfChange { plan.shown.warn(try context.checkPmxcfs()) }
         plan.shown.warn(try context.checkNameLookups(of: plan.job))
         try context.rehearse(plan)
         let missed = try context.missedChange(of: plan.job, besides: plan.recipients)
         if let missed { plan.shown.afterwards.append(missed.tasks) }
       }
-      return PreparedJob(plan, try newRecord(of: plan, job.subject, context), context)
+      return PreparedJob(plan, for: job, try newRecord(of: plan, job.subject, context), context)
     } catch {
       throw error.error
     }

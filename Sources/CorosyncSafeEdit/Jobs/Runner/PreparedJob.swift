@@ -15,6 +15,9 @@ package struct PreparedJob: PreparedWork {
   let plan: JobPlan
   let context: JobContext
   let direction: SeriesDirection
+
+  /// The request from which the job was planned; nil for a resumed job.
+  let request: ClusterJob?
   private(set) var record: JobRecord
   var job: any Job { plan.job }
 
@@ -24,8 +27,9 @@ package struct PreparedJob: PreparedWork {
   /// The titles of the steps, in the imperative.
   package var titles: [String] { (job.steps + job.finalSteps).map(\.title) }
 
-  init(_ plan: JobPlan, _ record: JobRecord, _ context: JobContext) {
+  init(_ plan: JobPlan, for request: ClusterJob, _ record: JobRecord, _ context: JobContext) {
     self.plan = plan
+    self.request = request
     self.record = record
     self.context = context
     direction = .onward
@@ -50,6 +54,7 @@ package struct PreparedJob: PreparedWork {
     self.record = record
     self.context = context
     self.direction = direction
+    request = nil
     context.machines = record.machines
     context.checksInRecord = record.forced
     context.isResumed = true
@@ -62,10 +67,10 @@ package struct PreparedJob: PreparedWork {
       try requireResumable()
       return outcome(.dryRun, warnings: plan.shown.warnings.map { Objection(message: $0.message) })
     }
-    // Running updates the record, so it needs a mutable copy.
-    var copy = self
+    var current = try rechecked()
+    guard current.hasWork else { return current.outcome(.unchanged) }
     do {
-      if let outcome = try context.folder.asRunner({ try copy.runAlone() }) { return outcome }
+      if let outcome = try context.folder.asRunner({ try current.runAlone() }) { return outcome }
       // Another program on this machine has the runner's lock.
       let other = try context.folder.record().map { UnfinishedJob($0, isRunning: true) }
       throw other?.objection ?? JobRecordsOfMachines.otherRunner
@@ -110,7 +115,7 @@ package struct PreparedJob: PreparedWork {
       // An earlier program may have begun any step.
       var stepsToUndo = context.isResumed ? job.steps.count : 0
       do {
-        if context.isResumed { try job.checkBeforeResuming(context) }
+        if context.isResumed { try job.repeatChecks(context) }
         try make(job.steps, from: 0) { begun in stepsToUndo = max(stepsToUndo, begun) }
       } catch {
         return undo(stepsToUndo, for: error)
@@ -285,6 +290,7 @@ package struct PreparedJob: PreparedWork {
     for (index, step) in steps.enumerated() {
       if let reason = context.interruption { throw StepFailure(reason) }
       if try step.isDone(context) { continue }
+      if let step = step as? any StoppingStep { try context.check(before: step, of: job) }
       willRun(index + 1)
       context.begunSteps.insert(offset + index)
       try announcing(offset + index, isUndone: false, after: unannounced.take(), step.run)

@@ -6,7 +6,7 @@ extension SeparateNodeJob {
   fileprivate func stop(_ services: [SystemService], _ context: JobContext) throws(StepFailure) {
     for service in services {
       let machines = former.machines(context.outsiders, where: service, \.isInstalled)
-      try context.perform(ControlService(service, .stop), on: machines)
+      try context.stop(service, on: machines)
     }
   }
 
@@ -65,7 +65,7 @@ struct GiveMemberMoreVotes: JobStep {
 }
 
 /// The step that stops HA on the node, and then stops and disables corosync.
-struct StopNodeServices: JobStep {
+struct StopNodeServices: StoppingStep {
   let job: SeparateNodeJob
   var title: String { "stop HA and corosync on \(escaped(job.name))" }
 
@@ -85,6 +85,8 @@ struct StopNodeServices: JobStep {
         return !isAnyRunning && !isAnyEnabled
       }
   }
+
+  func stoppedMachines(_ context: JobContext) -> [Participant] { context.outsiders }
 
   func run(_ context: JobContext) throws(StepFailure) {
     let preflight = SeparationPreflight(context)

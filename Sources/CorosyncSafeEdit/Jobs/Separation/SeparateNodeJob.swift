@@ -52,7 +52,7 @@ struct SeparateNodeJob: Job {
   /// The final steps start services again, and stop by themselves what a reboot has started.
   var lastingSteps: [any JobStep] { [] }
 
-  func checkBeforeResuming(_ context: JobContext) throws(StepFailure) {
+  func repeatChecks(_ context: JobContext) throws(StepFailure) {
     try SeparationPreflight(context).checkNode(leaving: others)
     if contents.isEmpty { try SeparationPreflight(context).checkFormerPeers() }
   }
