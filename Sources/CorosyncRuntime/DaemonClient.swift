@@ -24,5 +24,6 @@ package protocol DaemonClient: Sendable {
 /// The operations of `ProcessGroup`, for code that is also compiled without that class.
 package protocol ProcessGroupClient: Sendable {
   func join(within limit: Duration) throws(RuntimeError)
+  func leave(within limit: Duration) throws(RuntimeError)
   func nodes(within limit: Duration) throws(RuntimeError) -> Set<UInt32>
 }

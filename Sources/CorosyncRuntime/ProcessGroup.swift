@@ -20,6 +20,11 @@ final class ProcessGroup: ProcessGroupClient {
     }
   }
 
+  /// Leaves the group, if this object has joined it.
+  func leave(within limit: Duration) throws(RuntimeError) {
+    try thread.perform(within: limit, isQuiet: true) { session, _ in session.leaveGroup() }
+  }
+
   /// Returns the ids of the members on which a process is in the group.
   func nodes(within limit: Duration) throws(RuntimeError) -> Set<UInt32> {
     try withHandle(within: limit) { (handle, policy) throws(RuntimeError) in

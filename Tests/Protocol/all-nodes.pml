@@ -21,9 +21,22 @@
  * -DHOLD      as -DCONFIRM, but while a node is away, the rollback is unsafe or has no purpose for the other
  *             two, so they hold it; the operator may then keep the change ("confirm --force members"). In half
  *             of the runs, a node that is alone holds it too
+ * -DPATH      as -DCONFIRM, with two other faults once the change is verified: the old network stops working
+ *             between nodes 1 and 2 for a time, which node 0 can't see, and the guards there are killed
+ * -DPAUSE     as -DHOLD, with another fault once the change is verified: a machine is paused for a time
+ * -DALOOF     no guard heeds the hold of another one, or asks after a pause; -DPATH and -DPAUSE then find the harm
  * -DSLOW=N    node N may need longer than all margins, so that the others end before it has acted
  */
-#ifdef HOLD
+#ifdef PAUSE
+#define HOLD
+#endif
+#if defined(PATH) || defined(PAUSE)
+#define FAULTS 0
+#define MAY_FAIL (pc >= 11)
+#else
+#define MAY_FAIL true
+#endif
+#if defined(HOLD) || defined(PATH)
 #define CONFIRM
 #endif
 #ifndef SLOW
@@ -61,6 +74,7 @@ bool taken;             /* a person was told that the change is rolled back */
 byte taker;             /* ... by this node, with which the decision is lost if it never returns */
 bool hit[3];            /* has crashed, restarted or been cut off, which excuses its own absence */
 bool pardon;            /* something has happened that excuses a split of any nodes */
+bool ignorant;          /* a guard has begun a rollback against what the other nodes know */
 #ifdef HOLD
 bool careful;           /* a node that is alone holds the rollback too */
 bool rejected[3];       /* told to roll back, which no hold delays */
@@ -68,6 +82,19 @@ bool keeper[3];         /* was a member when the operator confirmed the change w
 bool final[3];          /* ... and knows that all members have closed it */
 bool retried;           /* such a confirmation has died before */
 byte kpc;               /* the next step of that confirmation; 0 if none is running */
+#endif
+#ifdef PATH
+bool rejected[3];
+bool dead, was_dead;    /* the old network has no path between nodes 1 and 2; it fails once */
+bool aged;              /* ... for more than the few seconds that the guards need to notice */
+bool was_killed;
+bool objects[3];        /* the guard signals that it finds the rollback unsafe */
+bool ahead[3];          /* a hold has moved the deadline, which has not passed again */
+#endif
+#ifdef PAUSE
+bool paused[3], was_paused;
+bool unasked[3];        /* has not asked the others since its pause */
+bool missed[3];         /* they had confirmed the change without it when the pause ended */
 #endif
 byte pc, faults = FAULTS;
 
@@ -154,26 +181,61 @@ inline program() {
 
 /* The rule of each guard, by its own record and by the versions and signals that its corosync shows of the
  * members; GuardRule in the code, and a test holds the two together. */
+#ifdef PAUSE
+#define LIVE(i)  (late[i] && guard[i] && up[i] && !paused[i])
+#else
 #define LIVE(i)  (late[i] && guard[i] && up[i])
+#endif
 #ifdef CONFIRM
 #define keeps(i) (rec[i] == COMMITTED || (rec[i] == CONFIRMED && file[i] == 1 && all(i,1)))
 #else
 #define keeps(i) (rec[i] == COMMITTED || (file[i] == 1 && all(i,1)))
 #endif
 #define DUE(i)   (LIVE(i) && file[i] != 2 && (runs(i,2) || signaled(i) || (runs(i,1) && !keeps(i))))
-/* Only a rollback that is the guard's own decision can be held; RollbackHold in the code. */
-#define MAYHOLD(i) (DUE(i) && file[i] == 1 && !runs(i,0) && !runs(i,2) && !signaled(i))
-#ifdef HOLD
+/* Only a rollback that is a guard's own decision can be held; RollbackHold in the code. A guard that knows of a
+ * confirmation takes part, because another one may not know of it. */
+#define unbegun(i) (file[i] == 1 && !runs(i,0) && !runs(i,2) && !signaled(i))
+#define MAYHOLD(i) ((DUE(i) || LIVE(i) && rec[i] == CONFIRMED) && unbegun(i))
+#if defined(PATH)
+/* A guard judges before its deadline too, and signals for as long as it sees the harm; HoldSignal in the code. */
+#define watches(i)  (guard[i] && up[i] && rec[i] != COMMITTED && unbegun(i) && !rejected[i])
+#define unsafe(i)   (watches(i) && dead && (i) != 0 && sees(1,2))
+#ifdef ALOOF
+#define warned(i)   unsafe(i)
+#else
+#define warned(i)   (unsafe(i) || (i) != 1 && sees(i,1) && objects[1] || (i) != 2 && sees(i,2) && objects[2])
+#endif
+#define JUDGES(i)   (objects[i] != unsafe(i))
+#define MOVES(i)    (watches(i) && warned(i) && !ahead[i])
+/* The moved deadline passes later than the successor of a killed guard signals. */
+#define EXPIRES(i)  (ahead[i] && !(watches(i) && warned(i)) && !JUDGES(1) && !JUDGES(2))
+#define HELD(i)     (MAYHOLD(i) && !rejected[i] && (warned(i) || ahead[i]))
+#elif defined(HOLD)
 /* A node that has not loaded the new file could never rejoin, and so never end a hold. */
 #define loaded(j) (file[j] != 0 && (!up[j] || ver[j] != 0))
 #define HELD(i)  (MAYHOLD(i) && (careful || !alone(i)) && !all(i,1) && loaded(0) && loaded(1) && loaded(2) && !rejected[i])
 #else
 #define HELD(i)  0
 #endif
-#define BACK(i)  (DUE(i) && !HELD(i))
+/* A guard that was paused asks the others before it decides by itself; AbsenceWatch in the code. */
+#if defined(PAUSE) && !defined(ALOOF)
+#define ASKS(i)  (MAYHOLD(i) && unasked[i] && !rejected[i])
+#else
+#define ASKS(i)  0
+#endif
+#define BACK(i)  (DUE(i) && !HELD(i) && !ASKS(i))
 #define RAISE(i) (LIVE(i) && rec[i] == PLACED && file[i] != 2 && !runs(i,1))
 #define LOAD(i)  (LIVE(i) && file[i] == 2 && ver[i] != 2 && !due[i])
-#define OPEN(i)  (BACK(i) || RAISE(i) || LOAD(i))
+#define OPEN(i)  (BACK(i) || RAISE(i) || LOAD(i) || ASKS(i))
+
+/* The judge of a guard's own decision: it must not ignore what the other nodes know. */
+#if defined(PATH)
+#define informed(i) (!MAYHOLD(i) || taken || !aged)
+#elif defined(PAUSE)
+#define informed(i) (!MAYHOLD(i) || rejected[i] || !missed[i])
+#else
+#define informed(i) true
+#endif
 
 /* A reload waits until all members have the rollback; RollbackBarrier in the code. Its time limit may pass at
  * any moment, which stands for a member that could not write in time. */
@@ -198,7 +260,13 @@ inline program() {
 #define RECOVER(i) (MISSED(i) && !guard[i])
 /* Seen equal for a whole margin after the deadline: by then every living guard has done what it had to. */
 #define still(j) (late[j] && (j == SLOW || !OPEN(j) && !AGAIN(j) && !due[j]))
-#define EQUAL(i) (LIVE(i) && all(i,file[i]) && still(0) && still(1) && still(2))
+#ifdef PATH
+/* A guard that holds is not idle. After a hold, all deadlines pass within a margin. */
+#define idle(i)  (!HELD(i) && (file[i] != 1 || keeps(i)) && !EXPIRES(0) && !EXPIRES(1) && !EXPIRES(2) && !JUDGES(1) && !JUDGES(2))
+#else
+#define idle(i)  true
+#endif
+#define EQUAL(i) (LIVE(i) && all(i,file[i]) && idle(i) && still(0) && still(1) && still(2))
 #define KEPT(i)  (EQUAL(i) && file[i] == 1 && rec[i] != COMMITTED)
 #define END(i)   (EQUAL(i) && !KEPT(0) && !KEPT(1) && !KEPT(2))      /* a second margin */
 
@@ -208,6 +276,8 @@ inline program() {
 /* It first asks if they keep the change for good, as does a guard that was away; MissedDecisionInquiry. */
 #define forced(i)  (sees(i,0) && final[0] || sees(i,1) && final[1] || sees(i,2) && final[2])
 #define reopens(i) ((excused[i] || keeper[i]) && !forced(i))
+#elif defined(PATH)
+#define reopens(i) was_dead
 #else
 #define reopens(i) (SLOW < 3 || excused[i])
 #endif
@@ -239,8 +309,13 @@ inline program() {
 #endif
 #define excuse(i,j) excused[j] = sees(i,j); closing[j] = sees(i,j)
 
-#ifdef HOLD
+#if defined(HOLD) || defined(PATH)
 #define reject(i)  rejected[i] = true
+#else
+#define reject(i)  skip
+#endif
+
+#ifdef HOLD
 /* "confirm --force members" takes four rounds, each of which goes to one member after the other;
  * ForcedConfirmation in the code. Whatever fails ends it. */
 #define agrees_to_keep(j) (guard[j] && !cut[j] && file[j] == 1 && ver[j] == 1 && !rejected[j])
@@ -264,19 +339,39 @@ inline confirmation() {
   :: guard[i] && forced(i) && !LOAD(i) && !due[i] -> d_step { printf("guard %d: the others keep it\n", i); guard[i] = false; rec[i] = NONE } \
   :: !guard[i] && forced(i) && file[i] == 2 -> d_step { printf("somebody repairs %d\n", i); file[i] = 1; boot(i) }
 #else
-#define reject(i)  skip
 #define HOLDING(i)
+#endif
+
+#if defined(PATH)
+#define SHARING(i) \
+  :: JUDGES(i) -> d_step { objects[i] = unsafe(i); printf("guard %d: hold signal %d\n", i, objects[i]) } \
+  :: MOVES(i) -> d_step { printf("guard %d moves its deadline\n", i); ahead[i] = true } \
+  :: EXPIRES(i) -> ahead[i] = false
+#elif defined(PAUSE)
+/* If the others keep the change, the guard gets that answer, and ends; see HOLDING. */
+#define SHARING(i) \
+  :: MAY_FAIL && !was_paused && guard[i] -> d_step { printf("node %d is paused\n", i); was_paused = true; paused[i] = true; hit[i] = true; cut[i] = true } \
+  :: paused[i] -> d_step { printf("node %d goes on\n", i); paused[i] = false; cut[i] = false; meet(); unasked[i] = true; missed[i] = forced(i) } \
+  :: ASKS(i) && !forced(i) -> d_step { printf("guard %d asks the others\n", i); unasked[i] = false }
+#else
+#define SHARING(i)
+#endif
+#ifdef PAUSE
+#define RETURNS(i) (cut[i] && !paused[i])
+#else
+#define RETURNS(i) cut[i]
 #endif
 
 #define EACH(i) \
   HOLDING(i) \
+  SHARING(i) \
   :: DIES(i) -> printf("node %d never returns\n", i); gone[i] = true \
   :: FORCE(i) -> d_step { printf("somebody forces the end on %d\n", i); excuse(i,0); excuse(i,1); excuse(i,2) } \
   :: closing[i] && !LOAD(i) -> d_step { printf("guard %d is told to end\n", i); closing[i] = false; guard[i] = false; rec[i] = NONE } \
   :: REJECT(i) -> d_step { printf("guard %d: told to roll back\n", i); rec[i] = PLACED; late[i] = true; reject(i); taken = true; taker = i } \
   :: due[i] -> d_step { printf("reload on %d: %d to %d\n", i, ver[i], file[i]); ver[i] = file[i]; due[i] = false; meet(); assert(together) } \
-  :: !late[i] -> late[i] = true \
-  :: BACK(i) || RAISE(i) -> d_step { printf("guard %d: rollback\n", i); write(i, 2) } \
+  :: MAY_FAIL && !late[i] -> late[i] = true \
+  :: BACK(i) || RAISE(i) -> d_step { printf("guard %d: rollback\n", i); ignorant = !informed(i); assert(!ignorant); write(i, 2) } \
   :: LOAD(i) && CLEAR(i) -> d_step { printf("guard %d: reload\n", i); reload(i) } \
   :: LOAD(i) && !CLEAR(i) -> d_step { printf("guard %d: reload after the time limit\n", i); pardon = true; reload(i) } \
   :: RECALL(i) -> d_step { printf("guard %d: called back\n", i); guard[i] = true; rec[i] = PLACED } \
@@ -287,7 +382,7 @@ inline confirmation() {
   :: KEPT(i) -> printf("guard %d: all kept it, it is committed\n", i); rec[i] = COMMITTED \
   :: END(i) -> d_step { printf("guard %d ends\n", i); guard[i] = false; rec[i] = NONE } \
   :: away[i] && !gone[i] -> start(i) \
-  :: cut[i] -> d_step { printf("node %d is back in the network\n", i); cut[i] = false; meet() } \
+  :: RETURNS(i) -> d_step { printf("node %d is back in the network\n", i); cut[i] = false; meet() } \
   :: faults > 0 && !away[i] -> d_step { faults--; crash(i) } \
   :: faults > 0 && !cut[i] -> d_step { printf("node %d cut off\n", i); faults--; hit[i] = true; cut[i] = true } \
   :: faults > 0 && !cut[i] && due[i] -> d_step { printf("node %d cut off, misses the reload\n", i); faults--; hit[i] = true; cut[i] = true; due[i] = false } \
@@ -311,12 +406,18 @@ init {
 #endif
   do
   :: !stop && !(pc == 10 && (due[0] || due[1] || due[2])) -> d_step { printf("program step %d\n", pc); program() }
-  :: !stop -> printf("program gone before step %d\n", pc); stop = true
-  :: !stop && !refuses && pc < 9 -> refuses = true
+  :: MAY_FAIL && !stop -> printf("program gone before step %d\n", pc); stop = true
+  :: MAY_FAIL && !stop && !refuses && pc < 9 -> refuses = true
   :: faults > 0 -> faults = 0             /* no more faults in this run */
 #ifdef HOLD
   :: kpc > 0 && !closing[0] && !closing[1] && !closing[2] -> d_step { printf("program confirms, step %d\n", kpc); confirmation() }
   :: kpc > 0 && !retried -> printf("program gone in the confirmation\n"); retried = true; kpc = 0
+#endif
+#ifdef PATH
+  :: MAY_FAIL && !was_dead -> d_step { printf("node 1 loses its old path to node 2\n"); dead = true; was_dead = true }
+  :: dead && !aged && !JUDGES(1) && !JUDGES(2) && !MOVES(0) && !MOVES(1) && !MOVES(2) -> aged = true
+  :: aged && !was_killed -> d_step { printf("guard 1 and guard 2 are killed\n"); was_killed = true; objects[1] = false; objects[2] = false }
+  :: dead -> d_step { printf("node 1 has its old path to node 2 again\n"); dead = false; aged = false }
 #endif
 #ifdef BLACKOUT
   :: faults > 0 -> d_step { faults--; crash(0); crash(1); crash(2) }

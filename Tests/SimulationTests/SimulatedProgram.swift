@@ -169,8 +169,8 @@ extension SimulatedProgram: MachineEnvironment {
     return SimulatedWatcher(program: self, id: id)
   }
 
-  func rollbackSignal(of id: EntryID) -> (any RollbackSignal)? {
-    SimulatedSignal(program: self, change: id)
+  func rollbackSignal(_ kind: RollbackSignalKind, of id: EntryID) -> (any RollbackSignal)? {
+    SimulatedSignal(program: self, kind: kind, change: id)
   }
 
   func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)

@@ -8,6 +8,7 @@ import TestSupport
 
 /// A program's place in the process group of a change, which ends with it or with its corosync.
 struct GroupMember {
+  let kind: RollbackSignalKind
   let change: EntryID
   let program: Int
 
@@ -16,23 +17,33 @@ struct GroupMember {
 
   /// True once totem has delivered that request.
   var hasJoined = false
+  var hasLeft = false
 }
 
 /// The process group of a change, as one program sees it.
 struct SimulatedSignal: RollbackSignal {
   let program: SimulatedProgram
+  let kind: RollbackSignalKind
   let change: EntryID
 
   func raise(within limit: Duration) throws(RuntimeError) {
     let start = try program.corosync(.cfgInitialize, within: limit).start
     program.world.state.withLock { state in
-      let hasAsked = state.groupMembers.contains { member in
-        member.change == change && member.program == program.number && member.start == start
-      }
-      if hasAsked { return }
-      state.groupMembers.append(GroupMember(change: change, program: program.number, start: start))
+      if state.groupMembers.contains(where: { isOwn($0) && $0.start == start }) { return }
+      state.groupMembers.append(
+        GroupMember(kind: kind, change: change, program: program.number, start: start))
       let delay = state.random.number(500...20_000)
       state.schedule(.joinGroup(member: state.groupMembers.count - 1), after: delay)
+    }
+  }
+
+  func withdraw(within limit: Duration) {
+    program.world.state.withLock { state in
+      for index in state.groupMembers.indices where isOwn(state.groupMembers[index]) {
+        state.groupMembers[index].hasLeft = true
+        state.tell("node \(program.node + 1) withdraws its \(kind.rawValue) signal")
+        state.noteChange()
+      }
     }
   }
 
@@ -40,11 +51,19 @@ struct SimulatedSignal: RollbackSignal {
     let members = try program.corosync(.cfgInitialize, within: limit).members
     return program.world.state.withLock { state in
       let joined = state.groupMembers.filter { member in
-        member.change == change && member.hasJoined && state.isConnected(member)
+        isInGroup(member) && member.hasJoined && state.isConnected(member)
       }
       let nodes = members.intersection(joined.map { state.programs[$0.program].node })
       return Set(nodes.map { NodeID(rawValue: UInt32(state.place(of: $0) + 1)) })
     }
+  }
+
+  private func isInGroup(_ member: GroupMember) -> Bool {
+    member.kind == kind && member.change == change && !member.hasLeft
+  }
+
+  private func isOwn(_ member: GroupMember) -> Bool {
+    isInGroup(member) && member.program == program.number
   }
 }
 
@@ -57,13 +76,13 @@ extension World.State {
       return schedule(.joinGroup(member: index), after: .milliseconds(300))
     }
     groupMembers[index].hasJoined = true
-    tell("node \(node + 1) signals its rollback")
+    tell("node \(node + 1) signals its \(groupMembers[index].kind.rawValue)")
   }
 
   fileprivate func isConnected(_ member: GroupMember) -> Bool {
     let program = programs[member.program]
     let corosync = nodes[program.node].corosync
-    return !program.isDead && !program.hasEnded && corosync.isRunning
+    return !member.hasLeft && !program.isDead && !program.hasEnded && corosync.isRunning
       && corosync.start == member.start
   }
 }

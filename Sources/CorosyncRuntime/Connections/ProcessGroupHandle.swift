@@ -18,7 +18,7 @@ struct ProcessGroupHandle: DaemonHandle, ~Copyable {
   let descriptor: PolledDescriptor
   private let number: UInt64
   private var name = process_group_name()
-  private var hasJoined = false
+  private(set) var hasJoined = false
 
   init(name: String, _ policy: DaemonCallPolicy) throws(RuntimeError) {
     var number: UInt64 = 0

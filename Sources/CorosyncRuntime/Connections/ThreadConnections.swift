@@ -64,6 +64,12 @@ struct ThreadConnections: ~Copyable {
     return try result.get()
   }
 
+  /// Closes the connection to a process group if the process has joined the group with it.
+  mutating func leaveGroup() {
+    guard let handle = group.take() else { return }
+    if !handle.hasJoined { group = consume handle }
+  }
+
   /// Runs `body` with the connection in `place`, or with a `new` one; keeps it only after a
   /// success.
   private static func use<Handle: DaemonHandle & ~Copyable, Value>(

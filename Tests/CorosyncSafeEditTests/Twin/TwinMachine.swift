@@ -103,7 +103,7 @@ struct TwinMachine: MachineEnvironment {
 
   var guardUnit: GuardUnit? { nil }
 
-  func rollbackSignal(of id: EntryID) -> (any RollbackSignal)? { nil }
+  func rollbackSignal(_ kind: RollbackSignalKind, of id: EntryID) -> (any RollbackSignal)? { nil }
 
   func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)
     -> Int32?

@@ -26,6 +26,8 @@ extension ChangeGuard {
   func rejectIfFencingThreatens(_ node: Observation) {
     let isDegraded = !node.isQuorate || node.rule?.isWhole == false
     guard isDegraded, isAwaitingConfirmation, store.forNextStart.isOfProxmox else { return }
+    // This rollback has no deadline that would bridge the gap in the signal of a killed guard.
+    if let state = node.cluster, hold.signal.mayReturn(in: state) { return }
     if !inquiry.waitsWithOthers { record(.back, node) }
   }
 

@@ -47,6 +47,7 @@ package struct ChangeGuard: ReadsLocalNode {
     var settledSince: Duration?
     var hasRestartedDevice = false
     var clockWatch = ClockWatch(clock)
+    defer { hold.signal.withdraw() }
     while true {
       let state = nextState(&clockWatch)
       if !hasRestartedDevice, state.runsRollback {
@@ -64,7 +65,7 @@ package struct ChangeGuard: ReadsLocalNode {
       case .daemonSilent: clock.sleep(for: .seconds(1))
       case .mayHaveMissedDecision(let rule, let cluster):
         if let result = catchUp(rule, in: cluster) { return result }
-      case .awaitingConfirmation: pause()
+      case .awaitingConfirmation, .awaitingOtherGuards: pause()
       case .rollbackHeld where limit != nil:
         // A hold has no end that a command could wait for.
         let reasons = entry.holdReasons ?? []
@@ -98,9 +99,11 @@ extension ChangeGuard {
     case daemonStopped
     /// corosync runs, but does not answer.
     case daemonSilent
-    /// This node was away while the change was waiting for a confirmation.
+    /// This node was away or paused while the change was waiting for a confirmation.
     case mayHaveMissedDecision(GuardRule, ClusterState)
     case awaitingConfirmation
+    /// Another guard may be about to signal that the rollback is unsafe.
+    case awaitingOtherGuards
     /// A rollback is unsafe now, or has no purpose.
     case rollbackHeld
     case mustRollBack
@@ -152,10 +155,13 @@ extension ChangeGuard {
     guard let rule = node.rule, let cluster = node.cluster else {
       return machine?.isCorosyncStopped == true ? .daemonStopped : .daemonSilent
     }
+    // The other guards need this one's signal, and an inquiry can take long.
+    let isHeld = hold.update(rule, in: cluster)
     if rule.mayHoldRollback, inquiry.isDue(about: entry, in: cluster) {
       return .mayHaveMissedDecision(rule, cluster)
     }
-    if hold.update(rule, in: cluster) { return .rollbackHeld }
+    if isHeld { return .rollbackHeld }
+    if hold.awaitsOtherGuards(rule, in: cluster) { return .awaitingOtherGuards }
     rejectIfFencingThreatens(node)
     if isAwaitingConfirmation, !rule.hasRollbackBegun { return .awaitingConfirmation }
     return switch rule.action {

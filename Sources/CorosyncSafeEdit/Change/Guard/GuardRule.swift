@@ -75,12 +75,14 @@ package struct GuardRule: Sendable, Hashable {
     file == .rollback || isRollbackSignaled || doesMemberRunRollback
   }
 
-  /// True if the rollback would be this node's own decision, and all members run the new content.
+  /// True if a rollback would be a guard's own decision, and all members run the new content.
   ///
-  /// Only such a rollback can be put off: one that has begun must reach all members.
+  /// Only such a rollback can be put off: one that has begun must reach all members. A node that
+  /// knows of a confirmation takes part in the hold, because the others may not know of it.
   package var mayHoldRollback: Bool {
     let runAllNewContent = file == .new && members.allSatisfy { $0 == .new }
-    return action == .rollBack && runAllNewContent && !hasRollbackBegun
+    let mayBeDue = action == .rollBack || record == .confirmed
+    return mayBeDue && runAllNewContent && !hasRollbackBegun
   }
 
   /// True if a member runs the rollback content.

@@ -2,9 +2,9 @@ import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
 
-/// Asks the other nodes with ssh what has become of a change while this node was away.
+/// Asks the other nodes with ssh what has become of a change while this node was away or paused.
 ///
-/// corosync does not tell that they hold the rollback, or that the user has confirmed the change
+/// corosync does not tell how long they will wait, or that the user has confirmed the change
 /// without this node. Nor does it tell of a rollback, if this node can no longer decrypt their
 /// packets.
 final class MissedDecisionInquiry: ReadsLocalNode {
@@ -26,8 +26,7 @@ final class MissedDecisionInquiry: ReadsLocalNode {
   /// True if this node may have missed a decision, and has not asked as a member since.
   private var wasAway: Bool
 
-  /// The members at the last look; nil before the first.
-  private var members: Set<NodeID>?
+  private var absence = AbsenceWatch()
 
   /// The uptime at which a node that is still alone asks again.
   private var next = Duration.zero
@@ -50,10 +49,8 @@ final class MissedDecisionInquiry: ReadsLocalNode {
   /// A node that has lost quorum does not ask, because its watchdog may be running out.
   func isDue(about entry: JournalEntry, in state: ClusterState) -> Bool {
     let isQuorate = state.quorum?.isQuorate ?? true
-    // With `two_node`, a node keeps its quorum while it is cut off.
-    let hasGainedMembers = members.map { !state.joinedIDs.isSubset(of: $0) } ?? false
-    members = state.joinedIDs
-    if !isQuorate || hasGainedMembers && entry.holdReasons != nil { wasAway = true }
+    let members = state.joined.filter { entry.nodes.contains($0.id) }
+    if absence.isSuspected(seeing: members, at: clock.uptime()) || !isQuorate { wasAway = true }
     guard wasAway, entry.hasWaitedForConfirmation else { return false }
     guard state.hasMetNobody else {
       waitsWithOthers = false
@@ -78,6 +75,7 @@ final class MissedDecisionInquiry: ReadsLocalNode {
     // A record that can't be read is like a node that does not answer.
     let answer = try? answer(about: entry, in: state)
     wasAway = state.hasMetNobody
+    absence.excuseWait(until: clock.uptime())
     if case .waiting = answer { waitsWithOthers = wasAway } else { waitsWithOthers = false }
     // The pauses grow, because ssh may fail without the user.
     next = clock.uptime() + max(Self.shortestPause, (clock.uptime() - start) / 4)

@@ -41,7 +41,7 @@ final class RollbackBarrier {
   init(for change: JournalEntry, on node: LocalNode) {
     self.change = change
     clock = node.store.clock
-    signal = node.setup.machine?.rollbackSignal(of: change.id)
+    signal = node.setup.machine?.rollbackSignal(.written, of: change.id)
     deliveryLimit = node.timeLimit
   }
 

@@ -3,7 +3,8 @@ import CorosyncStore
 
 /// Puts off a guard's rollback for as long as it is unsafe or has no purpose, by moving the deadline.
 ///
-/// The hold has no time limit, since its end would only cause the outage that it prevents.
+/// A rollback is unsafe if this guard finds it so, or if another one raises the ``HoldSignal``. The
+/// hold has no time limit, since its end would only cause the outage that it prevents.
 final class RollbackHold: ReadsLocalNode {
   /// The seconds by which the deadline stays ahead, so that a flapping link starts no rollback.
   static let lead = 60
@@ -12,10 +13,14 @@ final class RollbackHold: ReadsLocalNode {
   private static let interval = 5
 
   let localNode: LocalNode
+  let signal: HoldSignal
   private let held: HeldEntry
 
+  /// The uptime at which the guard took the change over.
+  private let start: Duration
+
   private var knownJudge: RollbackJudge?
-  private var latest: (state: ClusterState, time: Duration, objections: [Objection])?
+  private var latest: (state: ClusterState, time: Duration, verdict: RollbackJudge.Verdict)?
 
   /// The uptime since which an offline node has been connected; nil while none is.
   private var connectedSince: Duration?
@@ -34,13 +39,14 @@ final class RollbackHold: ReadsLocalNode {
   init(of held: HeldEntry, on node: LocalNode) {
     self.held = held
     localNode = node
+    signal = HoldSignal(
+      node.setup.machine?.rollbackSignal(.hold, of: held.entry.id), clock: node.store.clock)
+    start = node.store.clock.uptime()
   }
 
   /// Records if the rollback is held in a state of the cluster; returns true if it is.
   func update(_ rule: GuardRule, in state: ClusterState) -> Bool {
-    let mayHold = rule.mayHoldRollback && entry.canHoldRollback(in: state)
-    let objections = mayHold ? objections(in: state) : []
-    let reasons = objections.map(\.message)
+    let reasons = exchangeReasons(rule, in: state)
     // A record that can't be written is tried again in the next round, and the hold does not need it.
     if reasons.isEmpty {
       connectedSince = nil
@@ -51,16 +57,20 @@ final class RollbackHold: ReadsLocalNode {
       try? held.advance(to: .prepared, note: "rolling back")
       return false
     }
-    let secondsLeft = entry.secondsToConfirm(at: clock.now()) ?? 0
-    // An added member is no fault, so until the deadline the change just waits.
-    let isHealthy =
-      rule.isWhole && state.quorum?.isQuorate != false
-      && objections.allSatisfy { $0.id == RuleID.memberRemoved.rawValue }
-    if isHealthy, entry.holdReasons == nil, secondsLeft > Self.interval { return false }
     if reasons != entry.holdReasons || secondsLeft <= Self.lead - Self.interval {
       try? held.holdRollback(for: reasons, until: clock.now().adding(seconds: Self.lead))
     }
     return true
+  }
+
+  /// True while the other guards may not yet have signaled a dead path that this one can't see.
+  ///
+  /// If the command dies before the change is verified, all guards start at once, and no deadline
+  /// gives them time to judge. A cluster that has lost a member or quorum can't afford to wait.
+  func awaitsOtherGuards(_ rule: GuardRule, in state: ClusterState) -> Bool {
+    let hasPathsOfOthers = state.joined.count > 2
+    return mayHold(rule, in: state) && !entry.hasWaitedForConfirmation && hasPathsOfOthers
+      && isIntact(rule, in: state) && clock.uptime() - start < RollbackHarm.timeToJudge
   }
 
   /// True if the guard may follow a rollback that it has found on a machine that is no member.
@@ -97,18 +107,66 @@ final class RollbackHold: ReadsLocalNode {
     // A node that can join needs much less than that.
     return clock.uptime() - start > judge.live.timeToConnect * 3
   }
+}
 
-  private func objections(in state: ClusterState) -> [Objection] {
+// MARK: The reasons
+
+extension RollbackHold {
+  private var secondsLeft: Int { entry.secondsToConfirm(at: clock.now()) ?? 0 }
+
+  /// Signals what this guard finds; returns its reasons to hold, or else those of the other guards.
+  private func exchangeReasons(_ rule: GuardRule, in state: ClusterState) -> [String] {
+    guard mayHold(rule, in: state) else {
+      signal.withdraw()
+      return []
+    }
+    var verdict = verdict(in: state)
+    if case .harmful(let harm) = verdict {
+      guard needsNoHoldYet(for: harm, rule, in: state) else {
+        signal.raise()
+        return harm.holdReasons
+      }
+      verdict = .allowed
+    }
+    // A lack of purpose is not signaled, because another node may see a purpose.
+    signal.withdraw()
+    // The verdict can take seconds, so the signals are read after it.
+    let objecting = signal.objectingMembers(in: state)
+    if objecting.isEmpty { return verdict.holdReasons }
+    return ["it is unsafe for \(judge?.names(of: objecting) ?? "other nodes")"]
+  }
+
+  private func mayHold(_ rule: GuardRule, in state: ClusterState) -> Bool {
+    rule.mayHoldRollback && entry.canHoldRollback(in: state)
+  }
+
+  private func isIntact(_ rule: GuardRule, in state: ClusterState) -> Bool {
+    rule.isWhole && state.quorum?.isQuorate != false
+  }
+
+  /// True if the rollback would only remove an added member, and is not about to begin.
+  ///
+  /// An added member is no fault, and every guard sees it. So the change just waits for its deadline,
+  /// or is completed if it is confirmed.
+  private func needsNoHoldYet(for harm: RollbackHarm, _ rule: GuardRule, in state: ClusterState)
+    -> Bool
+  {
+    let onlyRemovesMembers = harm.losses.allSatisfy { $0.id == RuleID.memberRemoved.rawValue }
+    guard onlyRemovesMembers, isIntact(rule, in: state) else { return false }
+    return entry.stage == .confirmed || entry.holdReasons == nil && secondsLeft > Self.interval
+  }
+
+  private func verdict(in state: ClusterState) -> RollbackJudge.Verdict {
     // The state does not show the networks of links that corosync no longer has. So these are probed
     // again from time to time, and just before the rollback.
     if let latest, latest.state == state, entry.awaitsConfirmation(at: clock.now()),
       clock.uptime() - latest.time < .seconds(Self.interval)
     {
-      return latest.objections
+      return latest.verdict
     }
-    let objections = judge?.objections(in: state) ?? []
-    latest = (state, clock.uptime(), objections)
-    return objections
+    let verdict = judge?.verdict(in: state) ?? .allowed
+    latest = (state, clock.uptime(), verdict)
+    return verdict
   }
 }
 

@@ -5,6 +5,22 @@ import CorosyncStore
 ///
 /// A guard rolls a verified change back only if both hold. A person needs no purpose.
 struct RollbackJudge: ReadsLocalNode {
+  /// Whether a guard may roll back.
+  enum Verdict {
+    case allowed
+    case harmful(RollbackHarm)
+    case withoutPurpose(reason: String)
+
+    /// The reasons to hold the rollback, one clause each; empty if it is allowed.
+    var holdReasons: [String] {
+      switch self {
+      case .allowed: []
+      case .harmful(let harm): harm.holdReasons
+      case .withoutPurpose(let reason): [reason]
+      }
+    }
+  }
+
   let localNode: LocalNode
 
   /// The content that is rolled back.
@@ -19,11 +35,11 @@ struct RollbackJudge: ReadsLocalNode {
   /// False while any failure may be the fault of the change.
   var isVerified = true
 
-  /// Returns the reasons for a guard to hold the rollback; empty to roll back.
-  func objections(in state: ClusterState) -> [Objection] {
-    let losses = harm(in: state).losses
-    guard losses.isEmpty, isVerified, !hasPurpose(in: state) else { return losses }
-    return [Objection(message: "it would not bring back \(names(of: missingNodes(in: state)))")]
+  func verdict(in state: ClusterState) -> Verdict {
+    let harm = harm(in: state)
+    guard harm.losses.isEmpty else { return .harmful(harm) }
+    guard isVerified, !hasPurpose(in: state) else { return .allowed }
+    return .withoutPurpose(reason: "it would not bring back \(names(of: missingNodes(in: state)))")
   }
 
   /// Returns no harm while the members run different contents, since that must not last.
@@ -98,7 +114,7 @@ struct RollbackJudge: ReadsLocalNode {
       advice: "make sure that corosync is not running on \(absent)", isForcible: true)
   }
 
-  private func names(of nodes: Set<NodeID>) -> String {
+  func names(of nodes: Set<NodeID>) -> String {
     list(nodes.sorted().map(live.label(of:)))
   }
 }

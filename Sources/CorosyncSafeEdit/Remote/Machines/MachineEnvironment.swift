@@ -98,8 +98,8 @@ protocol MachineEnvironment: Sendable {
   /// The unit that starts such a program at boot; nil if the machine does that by itself.
   var guardUnit: GuardUnit? { get }
 
-  /// Returns the signal for the rollback of a change; nil if this program can't talk to corosync.
-  func rollbackSignal(of id: EntryID) -> (any RollbackSignal)?
+  /// Returns a signal about the rollback of a change; nil if this program can't talk to corosync.
+  func rollbackSignal(_ kind: RollbackSignalKind, of id: EntryID) -> (any RollbackSignal)?
 
   /// Returns the process that holds a change but is stopped or hangs; nil if there is no such
   /// process.

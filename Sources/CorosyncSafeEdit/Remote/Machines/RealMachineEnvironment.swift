@@ -93,8 +93,8 @@ struct RealMachineEnvironment: MachineEnvironment {
 
   var guardUnit: GuardUnit? { GuardUnit() }
 
-  func rollbackSignal(of id: EntryID) -> (any RollbackSignal)? {
-    ProcessGroupSignal(of: id)
+  func rollbackSignal(_ kind: RollbackSignalKind, of id: EntryID) -> (any RollbackSignal)? {
+    ProcessGroupSignal(kind, of: id)
   }
 
   func stoppedHolder(of id: EntryID, in journal: Journal, isLeftBehind: (JournalEntry) -> Bool)

@@ -15,7 +15,7 @@ struct GuardRuleTests {
     .verySlow, .enabled(if: hasSpin, "spin or a C compiler is not installed"),
     arguments: [
       [], ["-DCONFIRM"], ["-DSLOW=0", "-DFAULTS=0"], ["-DOFFLINE"], ["-DOFFLINE", "-DCONFIRM"],
-      ["-DBLACKOUT"], ["-DHOLD"], ["-DHOLD", "-DOFFLINE"],
+      ["-DBLACKOUT"], ["-DHOLD"], ["-DHOLD", "-DOFFLINE"], ["-DPATH"], ["-DPAUSE"],
     ])
   func theModelHasNoBadEnd(_ options: [String]) throws {
     let result = try CommandProcess.run(
@@ -30,6 +30,17 @@ struct GuardRuleTests {
       [Repository.path("Tests/Protocol/check"), "-DHASTY", "-DFAULTS=0"], within: .seconds(600))
     #expect(result.status == 1, "\(result)")
     #expect(result.lines.contains { $0.contains("assertion violated (pardon") }, "\(result)")
+  }
+
+  @Test(
+    .verySlow, .enabled(if: hasSpin, "spin or a C compiler is not installed"),
+    arguments: ["-DPATH", "-DPAUSE"])
+  func theModelFindsTheHarmIfGuardsShareNothing(_ mode: String) throws {
+    let result = try CommandProcess.run(
+      [Repository.path("Tests/Protocol/check"), mode, "-DALOOF"], within: .seconds(600))
+    #expect(result.status == 1, "\(result)")
+    let violation = try #require(result.lines.first { $0.contains("assertion violated") })
+    #expect(violation.contains("ignorant"), "\(result)")
   }
 
   /// Each possible view of a node, with the action that the model's own expressions give for it.

@@ -93,7 +93,7 @@ struct RollbackJudgeTests {
     }
 
     func holdReasons(ofLoading contents: Configuration...) throws -> [String] {
-      try judge(contents).objections(in: state).map(\.message)
+      try judge(contents).verdict(in: state).holdReasons
     }
 
     private func judge(_ contents: [Configuration]) throws -> RollbackJudge {
