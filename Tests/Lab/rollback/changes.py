@@ -43,6 +43,7 @@ KEY_RENEW = Change("key-renew", "key renew", "keyfile")
 
 # The changes for the rows with a failure.
 PAIR = Layout(node_count=2, has_two_node=False)
+LINK_ADD_ON_THREE_NODES = replace(LINK_ADD, layout=Layout(node_count=3))
 LINK_MOVE_OF_TWO = Change(
     "link-move-of-two",
     "link move 0 --network 10.10.2.0/24",

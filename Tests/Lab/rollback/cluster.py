@@ -196,9 +196,17 @@ class Cluster:
         links = self.on(node, "corosync-cfgtool", "-n", check=False)
         return re.findall(r"\((\S+)->(\S+)\) enabled connected", links)
 
+    def process_ids(self, node: str, *pgrep_options: str) -> list[int]:
+        search = 'exec pgrep --ns $$ --nslist mnt "$@"'
+        found = self.on(node, "sh", "-c", search, "sh", *pgrep_options, check=False)
+        return [int(word) for word in found.split()]
+
+    def guard(self, node: str) -> int | None:
+        """Returns the process id of the guard that is at work; its successor is younger."""
+        return next(iter(self.process_ids(node, "--oldest", "--full", "^[^ ]+ guard( |$)")), None)
+
     def has_guard(self, node: str) -> bool:
-        search = "exec pgrep --ns $$ --nslist mnt --full '^[^ ]+ guard( |$)'"
-        return bool(self.on(node, "sh", "-c", search, check=False))
+        return self.guard(node) is not None
 
     def running_version(self, node: str) -> int | None:
         key = "totem.config_version"

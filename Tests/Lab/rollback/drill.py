@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import os
 import re
+import signal
 import time
 
 from hand_edits.cluster import Fault
@@ -22,6 +24,8 @@ LONG_DEADLINE = 600
 SECONDS_OF_GRACE = 15
 # A hold keeps the deadline this far away.
 SECONDS_OF_HOLD = 60
+# After the end of a fault, the links have to connect, and then the moved deadline has to pass.
+SECONDS_TO_END_HOLD = 70
 # A node with an outdated file is a member for a moment, before its corosync exits.
 SECONDS_TO_STAY = 2
 
@@ -127,6 +131,28 @@ class Drill:
             "the rollback did not begin at the deadline",
             seconds=self.deadline + SECONDS_OF_GRACE - time.monotonic(),
         )
+
+    def require_prompt_rollback(self) -> None:
+        """The rollback must begin soon after the failure is mended, which must be just now."""
+        wait_until(
+            lambda: all(map(self._has_left_change, self.cluster.running)),
+            f"the rollback did not begin within {SECONDS_TO_END_HOLD} s after the failure",
+            seconds=SECONDS_TO_END_HOLD,
+        )
+
+    def require_hold_in_reports(self) -> None:
+        for node in self.cluster.running:
+            for report in "status", "verify", "doctor":
+                command = self.operator.run(report, node)
+                command.await_output("its rollback is held")
+                wait_until(command.has_exited, f'"{report}" does not exit')
+
+    def kill_guard(self, node: str) -> None:
+        guard = self.cluster.guard(node)
+        if guard is None:
+            raise Fault(f"{node} has no guard")
+        self.operator.note(f"the guard of {node} is killed")
+        os.kill(guard, signal.SIGKILL)
 
     def advice(self, command: Command, verb: str) -> str:
         """Returns the arguments of the forced command that a refusal advises."""

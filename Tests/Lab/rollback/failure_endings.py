@@ -10,7 +10,7 @@ from hand_edits.cluster import Fault
 from . import services
 from .cluster import PACEMAKER, PMXCFS, wait_until
 from .drill import DEADLINE, LONG_DEADLINE, SECONDS_OF_GRACE, SECONDS_OF_HOLD, Drill
-from .failures import CRASH_OF_DOS, CRASH_OF_TRES, NEW_CABLES, Split
+from .failures import CRASH_OF_DOS, CRASH_OF_TRES, NEW_CABLES, OLD_PATH, Split
 from .holds import Hold
 from .judge import Snapshot
 from .timeline import Excuse
@@ -161,6 +161,38 @@ def held_keep(drill: Drill) -> None:
     mend_and_await_commit(drill)
 
 
+# Only some of the guards can see that the rollback is unsafe.
+
+
+def shared_mend(drill: Drill) -> None:
+    hold_past_deadline(drill)
+    drill.require_hold_in_reports()
+    mend_and_await_prompt_rollback(drill)
+
+
+def shared_flap(drill: Drill) -> None:
+    """The path works for a while, so that the guards withdraw their signals, and fails again."""
+    hold_past_deadline(drill)
+    mend_and_await_links(drill)
+    time.sleep(SECONDS_OF_OUTAGE)
+    drill.operator.run("status").await_output("will be rolled back")
+    drill.deadline = time.monotonic() + SECONDS_OF_HOLD - SECONDS_OF_OUTAGE
+    drill.strike()
+    drill.pass_deadline()
+    drill.require_change()
+    mend_and_roll_back(drill)
+
+
+def shared_killed(drill: Drill) -> None:
+    """The guards that signal are killed, and the deadline that they have moved passes."""
+    hold_past_deadline(drill)
+    for node in OLD_PATH.ends:
+        drill.kill_guard(node)
+    time.sleep(SECONDS_OF_HOLD + SECONDS_OF_GRACE)
+    drill.require_change()
+    mend_and_await_prompt_rollback(drill)
+
+
 # The rollback would do harm, and the operator asks for it.
 
 
@@ -260,7 +292,7 @@ def rollback(drill: Drill) -> None:
 
 
 def keep(drill: Drill) -> None:
-    """The operator keeps the change without a node, which rolls back at its deadline."""
+    """The operator keeps the change without a node, whose deadline then passes."""
     drill.change(2 * DEADLINE)
     drill.strike()
     force_confirmation(drill)
@@ -353,6 +385,13 @@ def mend_and_await_links(drill: Drill) -> None:
 
 def mend_and_await_rollback(drill: Drill) -> None:
     drill.mend()
+    drill.await_return()
+    drill.await_rollback()
+
+
+def mend_and_await_prompt_rollback(drill: Drill) -> None:
+    drill.mend()
+    drill.require_prompt_rollback()
     drill.await_return()
     drill.await_rollback()
 

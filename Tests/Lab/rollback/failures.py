@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+import os
+import signal
+from contextlib import suppress
+
 from . import services
 from .cluster import Cluster, nodeid
 
@@ -108,6 +112,47 @@ class IsolatedSwitch(NetworkFailure):
         cluster.lab("unsplit", str(self.network))
 
 
+class DeadPath(Failure):
+    """Network 0 stops working between two nodes. All other pairs still reach each other on it."""
+
+    def __init__(self, one: str, other: str) -> None:
+        super().__init__("old-path")
+        self.ends = [one, other]
+        self.directions = [(one, other), (other, one)]
+
+    def strike(self, cluster: Cluster) -> None:
+        rules = [f'iifname "{one}-0" oifname "{other}-0" drop' for one, other in self.directions]
+        cluster.lab("filter", *rules)
+
+    def is_noticed(self, cluster: Cluster) -> bool:
+        return all(
+            (f"10.10.0.{nodeid(one)}", f"10.10.0.{nodeid(other)}") not in cluster.connections(one)
+            for one, other in self.directions
+        )
+
+    def mend(self, cluster: Cluster) -> None:
+        cluster.lab("filter")
+
+
+class Pause(Failure):
+    """All processes of a node stand still, as on a virtual machine that is paused."""
+
+    def __init__(self, node: str) -> None:
+        super().__init__(f"pause-{node}", frozenset([node]))
+        self.node = node
+
+    def _send(self, cluster: Cluster, number: signal.Signals) -> None:
+        for process in cluster.process_ids(self.node):
+            with suppress(ProcessLookupError):
+                os.kill(process, number)
+
+    def strike(self, cluster: Cluster) -> None:
+        self._send(cluster, signal.SIGSTOP)
+
+    def mend(self, cluster: Cluster) -> None:
+        self._send(cluster, signal.SIGCONT)
+
+
 class Crash(Failure):
     def __init__(self, node: str) -> None:
         super().__init__(f"crash-{node}", frozenset([node]))
@@ -150,6 +195,8 @@ OLD_ADDRESSES = RemovedAddresses("old-addresses", network=0)
 NEW_CABLES = PulledCables("new-cables", network=1)
 OLD_SWITCH_OF_DOS = IsolatedSwitch("old-switch", network=0, node="dos")
 OTHER_CABLE_OF_DOS = PulledCables("other-cable", network=1, node="dos")
+OLD_PATH = DeadPath("dos", "tres")
+PAUSE_OF_TRES = Pause("tres")
 CRASH_OF_DOS = Crash("dos")
 CRASH_OF_TRES = Crash("tres")
 SPLIT_OF_DOS = Split(["dos"], networks=[0])

@@ -104,6 +104,19 @@ def rows_of_dead_links() -> list[Row]:
     ]
 
 
+def rows_of_partial_views() -> list[Row]:
+    """Returns the rows in which a guard needs to know what the others see, or have done."""
+    path, pause = failures.OLD_PATH, failures.PAUSE_OF_TRES
+    return [
+        FailureRow(PMXCFS, LINK_ADD, path, after.shared_killed),
+        FailureRow(PACEMAKER, changes.LINK_ADD_ON_THREE_NODES, path, after.shared_mend),
+        FailureRow(PMXCFS, LINK_MOVE, path, after.shared_mend),
+        FailureRow(PLAIN, LINK_ADD, path, after.shared_flap),
+        FailureRow(PMXCFS, LINK_ADD, pause, after.keep),
+        FailureRow(PLAIN, TIMER, pause, after.keep),
+    ]
+
+
 def rows_of_dead_nodes() -> list[Row]:
     dos, tres = failures.CRASH_OF_DOS, failures.CRASH_OF_TRES
     return [
@@ -162,6 +175,7 @@ def all_rows() -> list[Row]:
     # The long rows come first, so that all labs are busy until the end.
     return [
         *rows_of_second_events(),
+        *rows_of_partial_views(),
         *rows_of_dead_links(),
         *rows_of_dead_nodes(),
         *rows_of_splits(),
