@@ -20,6 +20,8 @@ FailureEnding = Callable[[Drill], None]
 # Longer than a partition without quorum waits for a rollback file, and shorter than one with it.
 SECONDS_OF_SLOW_DISK = 5
 SECONDS_TO_REJOIN = 20
+# By then the guards are at work on a change that its command has left.
+SECONDS_TO_TAKE_OVER = 5
 PORT_OF_QNETD = 5403
 FAULTS_REMAIN = 5
 SECONDS_OF_OUTAGE = 12
@@ -296,6 +298,16 @@ def keep(drill: Drill) -> None:
     drill.change(2 * DEADLINE)
     drill.strike()
     force_confirmation(drill)
+    drill.pass_deadline()
+    mend_and_await_commit(drill)
+
+
+def keep_at_once(drill: Drill) -> None:
+    """The same without a plain "confirm", whose wait for a paused machine would use up the time."""
+    drill.change(2 * DEADLINE)
+    time.sleep(SECONDS_TO_TAKE_OVER)
+    drill.strike()
+    drill.operator.run("confirm --force members").await_exit(0)
     drill.pass_deadline()
     mend_and_await_commit(drill)
 

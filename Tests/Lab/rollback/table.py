@@ -113,7 +113,7 @@ def rows_of_partial_views() -> list[Row]:
         FailureRow(PMXCFS, LINK_MOVE, path, after.shared_mend),
         FailureRow(PLAIN, LINK_ADD, path, after.shared_flap),
         FailureRow(PMXCFS, LINK_ADD, pause, after.keep),
-        FailureRow(PLAIN, TIMER, pause, after.keep),
+        FailureRow(PLAIN, TIMER, pause, after.keep_at_once),
     ]
 
 

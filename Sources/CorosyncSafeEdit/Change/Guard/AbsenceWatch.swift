@@ -13,11 +13,14 @@ struct AbsenceWatch {
 
   /// Returns true if the node may have been away since the last call; `time` is the uptime.
   ///
-  /// The loss of a member is no such sign, since a rollback may be urgent then.
-  mutating func isSuspected(seeing members: [ClusterState.Member], at time: Duration) -> Bool {
+  /// The loss of a member is no such sign, since a rollback may be urgent then. A pause before the
+  /// first call shows only in that the deadline has passed, which `isOverdue` says.
+  mutating func isSuspected(
+    seeing members: [ClusterState.Member], at time: Duration, isOverdue: Bool
+  ) -> Bool {
     let members = Set(members)
     defer { self.last = (members, time) }
-    guard let last else { return false }
+    guard let last else { return isOverdue }
     // A member that has left and joined again has another join count.
     let hasAnyJoined = !members.isSubset(of: last.members)
     let wasPaused = members == last.members && time - last.time >= Self.shortestPause

@@ -50,7 +50,9 @@ final class MissedDecisionInquiry: ReadsLocalNode {
   func isDue(about entry: JournalEntry, in state: ClusterState) -> Bool {
     let isQuorate = state.quorum?.isQuorate ?? true
     let members = state.joined.filter { entry.nodes.contains($0.id) }
-    if absence.isSuspected(seeing: members, at: clock.uptime()) || !isQuorate { wasAway = true }
+    let isOverdue = entry.hasWaitedForConfirmation && !entry.awaitsConfirmation(at: clock.now())
+    let isSuspected = absence.isSuspected(seeing: members, at: clock.uptime(), isOverdue: isOverdue)
+    if isSuspected || !isQuorate { wasAway = true }
     guard wasAway, entry.hasWaitedForConfirmation else { return false }
     guard state.hasMetNobody else {
       waitsWithOthers = false

@@ -10,9 +10,11 @@ struct AbsenceWatchTests {
     _ first: [UInt32: UInt32], then second: [UInt32: UInt32], after seconds: Int = 1
   ) -> Bool {
     var watch = AbsenceWatch()
-    let isSuspectedAtOnce = watch.isSuspected(seeing: members(first), at: .seconds(1000))
+    let isSuspectedAtOnce = watch.isSuspected(
+      seeing: members(first), at: .seconds(1000), isOverdue: false)
     #expect(!isSuspectedAtOnce)
-    return watch.isSuspected(seeing: members(second), at: .seconds(1000 + seconds))
+    // A deadline that passes while the guard is looking says nothing.
+    return watch.isSuspected(seeing: members(second), at: .seconds(1000 + seconds), isOverdue: true)
   }
 
   private func members(_ joinCounts: [UInt32: UInt32]) -> [ClusterState.Member] {
@@ -39,11 +41,18 @@ struct AbsenceWatchTests {
     #expect(!isSuspected([1: 1, 2: 1, 3: 1], then: [1: 1, 2: 1], after: seconds))
   }
 
+  @Test func `a first look after the deadline follows a pause`() {
+    var watch = AbsenceWatch()
+    let isSuspected = watch.isSuspected(seeing: members([1: 1, 2: 1]), at: .zero, isOverdue: true)
+    #expect(isSuspected)
+  }
+
   @Test func `the wait for an answer is no pause`() {
     var watch = AbsenceWatch()
-    _ = watch.isSuspected(seeing: members([1: 1, 2: 1]), at: .zero)
+    _ = watch.isSuspected(seeing: members([1: 1, 2: 1]), at: .zero, isOverdue: false)
     watch.excuseWait(until: .seconds(20))
-    let isSuspected = watch.isSuspected(seeing: members([1: 1, 2: 1]), at: .seconds(21))
+    let isSuspected = watch.isSuspected(
+      seeing: members([1: 1, 2: 1]), at: .seconds(21), isOverdue: false)
     #expect(!isSuspected)
   }
 }
