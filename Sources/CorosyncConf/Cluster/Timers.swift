@@ -85,7 +85,7 @@ public struct Timers: Sendable, Hashable {
 }
 
 extension Timers.Ping {
-  fileprivate init(_ interface: Interface?, token: UInt32) {
+  init(_ interface: Interface?, token: UInt32) {
     let pongs = (interface?.pongCount).map(\.value).nonZero ?? 2
     pongCount = pongs
     timeout = (interface?.pingTimeout).timer(default: token / pongs)

@@ -43,6 +43,9 @@ extension Hazard.ID {
     .cipherSwitchedAlone, .hashWithoutCipher,
   ]
 
+  /// The hazards for which a change takes steps without being asked to.
+  package static let avoidedByOwnSteps: Set<Hazard.ID> = [.pingTimersJump, .votesJump]
+
   /// The hazards that the restarts around a reload avoid.
   package static let avoidedByRestart: Set<Hazard.ID> = [.deviceTimeoutLowered, .tieBreakerPending]
 
@@ -53,7 +56,7 @@ extension Hazard.ID {
 
   package var remedy: Hazard.Remedy? {
     switch self {
-    case .votesJump, .workingLinkRemoved: .automatic
+    case .pingTimersJump, .votesJump, .workingLinkRemoved: .automatic
     case .allLinksReplaced, .lastLinkRemoved, .lastLinkOfNodeRemoved: .steps
     case .linkAddressChanged, .linkPortChanged, .linkTransportChanged: .stepsOrFullStop
     case .cipherSwitchedAlone, .fullStopNeeded, .hashWithoutCipher, .refusedWithRunningValue,

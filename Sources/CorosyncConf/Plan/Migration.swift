@@ -52,7 +52,19 @@ public struct Migration: Sendable, Hashable {
       steps.append(mainStep)
       before = after
     }
-    self.steps = steps
+    self.steps = Self.protectingPings(in: steps, of: subject)
+  }
+
+  /// Adds ``TemporaryPingTimers`` to the steps that need them.
+  ///
+  /// Steps for links can need them too: `token_coefficient` only counts while link 0 exists.
+  private static func protectingPings(in steps: [Step], of subject: HazardSubject) -> [Step] {
+    // No file can be loaded before the step that removes disputed nodes.
+    guard !subject.disputedNodes.isEmpty, let first = steps.first else {
+      return TemporaryPingTimers.protecting(steps, from: subject.old)
+    }
+    let afterFirst = Configuration(subject.old.document.withContent(first.bytes))
+    return [first] + TemporaryPingTimers.protecting(Array(steps.dropFirst()), from: afterFirst)
   }
 
   /// Returns the steps that replace links.
@@ -81,10 +93,12 @@ public struct Migration: Sendable, Hashable {
   private static func namesToPin(in subject: HazardSubject, firstStep: Step?) -> [NodeLocation] {
     let old = subject.old
     let afterFirstStep = Configuration(old.document.withContent(firstStep?.bytes ?? []))
+    // Temporary ping timers are set in the old file, with all of its names.
+    let reloadsOldFile = !PingTimerJump.links(from: old, to: afterFirstStep).isEmpty
     return old.unreliableNames(in: subject.cluster, subject.options.resolver).filter { name in
       guard name.isOutdated || subject.replaces(name.link) else { return false }
       // A name that the first step removes is never resolved again.
-      return afterFirstStep.node(name.node)?.addresses[name.link] != nil
+      return reloadsOldFile || afterFirstStep.node(name.node)?.addresses[name.link] != nil
     }
   }
 

@@ -102,7 +102,9 @@ public final class Plan: Sendable {
     refusals = faults.refusals
     startFaults = faults.startFaults
     hazards = rules.hazards(of: subject)
-    let stepsAvoidHazard = hazards.contains { $0.isRemovedBySteps || $0.id == .votesJump }
+    let stepsAvoidHazard = hazards.contains { hazard in
+      hazard.isRemovedBySteps || Hazard.ID.avoidedByOwnSteps.contains(hazard.id)
+    }
     // Steps are pointless if the daemons refuse the new file, or if it adds a fault at their start.
     let needsSteps =
       stepsAvoidHazard && refusals.isEmpty

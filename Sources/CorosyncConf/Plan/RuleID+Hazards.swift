@@ -40,6 +40,7 @@ extension RuleID {
   package static let nodeRenamed: RuleID = "node-renamed"
   package static let nodeUnrecognisable: RuleID = "node-unrecognisable"
   package static let pathNotPersistent: RuleID = "path-not-persistent"
+  package static let pingTimersJump: RuleID = "ping-timers-jump"
   package static let quorumLost: RuleID = "quorum-lost"
   package static let refusedWithRunningValue: RuleID = "refused-with-running-value"
   package static let renamedWithHA: RuleID = "renamed-with-ha"

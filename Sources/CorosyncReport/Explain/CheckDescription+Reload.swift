@@ -301,6 +301,13 @@ extension CheckDescription {
       key.
       """),
     CheckDescription(
+      .pingTimersJump,
+      """
+      The ping timers of knet, which are derived from the token timeout by default, change so much \
+      that a reload or its rollback could take a working link down. A change of all nodes avoids \
+      that with temporary ping timers. Commands that make a single reload only warn.
+      """),
+    CheckDescription(
       .splitResetsNodes,
       """
       The change moves or removes a link or changes the encryption, and diskless SBD would reset \

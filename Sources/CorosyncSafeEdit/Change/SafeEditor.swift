@@ -190,7 +190,11 @@ extension SafeEditor {
         }
       try requireConsent(to: "\(verb) change \(waiting.id)")
     }
-    return try context.decisionSender.decide(decision)
+    let entry = try context.decisionSender.decide(decision)
+    if let entry, decision == .confirmed {
+      ChangeInSteps(context: context).finish(afterConfirming: entry)
+    }
+    return entry
   }
 
   /// Keeps a call whose result can't describe a dry run from doing its work in one.

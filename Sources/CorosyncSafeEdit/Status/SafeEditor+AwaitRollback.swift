@@ -17,15 +17,21 @@ extension SafeEditor {
   /// The time that a node without quorum gets to rejoin the others with the rollback content.
   private static let timeToRejoin = Duration.seconds(5)
 
+  /// The time that a guard gets to undo one more step.
+  private static let timeToUndoStep = Duration.seconds(45)
+
   /// Waits until all members run the rollback file of a change, which the guards load.
   ///
-  /// `before` is the cluster at the moment when the user asked for the rollback. The last step of a
-  /// series is not awaited, because another program rolls the earlier steps back afterwards.
+  /// `before` is the cluster at the moment when the user asked for the rollback. Steps for links or
+  /// votes are not awaited, because another program needs a while to roll the earlier ones back.
   package func awaitRollback(of entry: JournalEntry, since before: ClusterState?)
     -> ObservedRollback
   {
-    guard entry.change.seriesStep == nil else { return ObservedRollback() }
-    let version = entry.change.rollbackVersion.flatMap { UInt64($0) }
+    var version = entry.change.rollbackVersion.flatMap { UInt64($0) }
+    if entry.change.seriesStep != nil {
+      guard let restored = try? awaitRemovalOfTemporaryPings() else { return ObservedRollback() }
+      version = restored.configVersion
+    }
     var losses = LossWatch(since: before)
     var latest: ClusterComparison?
     /// Returns this node's view if its daemon has loaded the rollback content; it needs no ssh.
@@ -61,6 +67,23 @@ extension SafeEditor {
       verified: verified,
       warnings: losses.warnings(at: last.state, in: last.configuration) + absent
         + (lacksQuorum ? ["this node is not quorate"] : []))
+  }
+
+  /// Waits until the guards have undone a series with temporary ping timers; returns the file.
+  ///
+  /// Returns nil for other series, and if the guards don't get that far in time.
+  private func awaitRemovalOfTemporaryPings() throws(SafeEditError) -> Configuration? {
+    guard let series = try openSeries().first, series.plan.isWithinTemporaryPings else {
+      return nil
+    }
+    // This spares the guards their quiet time before they undo the first step.
+    try context.with(observer: SilentObserver()).openChangeWait.run()
+    // A failed read is repeated.
+    let isClosed = clock.poll(every: .milliseconds(200), within: Self.timeToUndoStep) {
+      (try? reader.openSeries().isEmpty) == true ? true : nil
+    }
+    guard isClosed == true, try position(in: series) == 0 else { return nil }
+    return try liveConfiguration()
   }
 }
 

@@ -158,6 +158,7 @@ struct ChangeReporter: EditObserver {
         "warning: \(damaged.error); the record of this multi-step change was moved to \"\(path)\", and "
           + "its remaining steps are cancelled")
     case .checkingAgain: console.note(Self.checkingAgain)
+    case .leftover(let warning): console.complain("warning: \(warning)")
     case .startingOver:
       console.note("the file was changed by someone else; starting over")
       signals?.mayEnd()

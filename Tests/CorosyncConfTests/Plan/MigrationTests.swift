@@ -86,7 +86,7 @@ struct MigrationTests {
       titles: ["apply the new configuration"]),
     Case(
       name: "a move together with another key", old: file([0: "10.0.0", 1: "10.0.5"]),
-      new: file([0: "10.0.1", 1: "10.0.5"], "token: 5000"),
+      new: file([0: "10.0.1", 1: "10.0.5"], "token: 4000"),
       titles: ["remove link 0", "add link 0 with its new settings"]),
     Case(
       name: "a move while one node goes and another comes", old: file([0: "10.0.0"]),

@@ -157,22 +157,3 @@ enum ValueBreaksClusterHazard: HazardRule {
       range: file.projection["totem.knet_mtu"]?.origin.range)
   }
 }
-
-extension Timers.Ping {
-  /// The milliseconds between two rounds of libknet's heartbeat thread.
-  private static let resolution: Int64 = 200
-
-  /// The milliseconds that really pass between two pings: the interval, rounded up to whole rounds.
-  fileprivate var period: Int64 {
-    let roundsPerPing = (Int64(interval.rawValue) + Self.resolution - 1) / Self.resolution
-    return max(1, roundsPerPing) * Self.resolution
-  }
-
-  /// The milliseconds after which a link is up if its first ping is lost, as at a cold start.
-  ///
-  /// libknet counts pongs in 8 bits.
-  fileprivate var timeToComeUp: Int64 { period * Int64(pongCount % 256 + 1) }
-
-  /// True if the last pong is too old by the time of the next ping.
-  fileprivate var timesOutBetweenPings: Bool { timeout.rawValue <= period }
-}

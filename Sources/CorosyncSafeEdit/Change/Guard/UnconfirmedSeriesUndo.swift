@@ -16,13 +16,16 @@ struct UnconfirmedSeriesUndo {
   /// The command that began the series.
   private let purpose: String
 
+  /// The number of the step that was not confirmed.
+  private let unconfirmedStep: Int
+
   /// Returns nil if the change was not the last step of several, or if it was not undone.
   init?(after entry: JournalEntry, _ result: Recovery.Result, in live: StoreAndDaemon) {
     switch result {
     case .rolledBack, .notWritten: break
     default: return nil
     }
-    // Only the last step of a series waits for a confirmation, and so has a deadline.
+    // Only one step of a series waits for a confirmation, and so has a deadline.
     guard entry.deadline != nil, let step = entry.change.seriesStep else {
       return nil
     }
@@ -33,6 +36,7 @@ struct UnconfirmedSeriesUndo {
     options.checks.forcedByCaller = series.plan.checksWaivedIfUnconfirmed
     editor = live.editor(options)
     purpose = step.purpose
+    unconfirmedStep = step.number
   }
 
   /// The series that is being undone; nil once its record is closed, or if that can't be read.
@@ -71,7 +75,9 @@ struct UnconfirmedSeriesUndo {
         lastProgress = editor.clock.uptime()
       }
       let isOwnTurn = editor.clock.uptime() - lastProgress >= Self.patience * turn(in: series)
-      if isOwnTurn {
+      // If the file has that step again, other nodes have confirmed it.
+      let isConfirmed = position.map { $0 >= unconfirmedStep } ?? false
+      if isOwnTurn, !isConfirmed {
         editor.context.rollbackSettlingWait.run()
         if case .completed? = try? editor.resume(series, .back).ending { return }
       }

@@ -123,6 +123,7 @@ struct ReloadWithoutChange: UsesEditContext {
     // Planning throws if there are objections to the reload.
     _ = try ChangePlan(for: situation, allowing: [], context.planOptions)
 
+    warnings += edit.warningsOfSingleReload
     warnings += QuorumDip.warnings(through: [loaded, configuration], in: before)
     warnings += try checkMachines(
       for: edit, loading: configuration, over: loaded, from: before.localNode)

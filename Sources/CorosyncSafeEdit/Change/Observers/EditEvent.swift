@@ -62,6 +62,8 @@ public indirect enum EditEvent: Sendable {
   case waitingForConfirmation(of: EditOutcome, seconds: Int)
   /// During that wait, the rollback is held for these reasons; they are empty when a hold ends.
   case holdChanged([String])
+  /// A confirmed change has left temporary settings in the file; the warning says what to do.
+  case leftover(String)
   /// The file is as requested, and the nodes are asked next if they need a restart.
   case willRestart(after: FileOutcome)
   /// The cluster does not run the new content, for these reasons, and the old content is restored.

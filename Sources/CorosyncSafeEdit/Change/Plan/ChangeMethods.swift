@@ -8,7 +8,7 @@ public struct ChangeMethods: OptionSet, Sendable {
 
   /// Several reloads, such as those that move a link while another one carries the traffic.
   ///
-  /// Changes of votes and of the encryption take the steps that they need without this option.
+  /// Changes of votes, timers and the encryption take the steps that they need without this option.
   public static let steps = ChangeMethods(rawValue: 1 << 0)
 
   /// A rolling restart of corosync, or a restart of the whole cluster if the change requires it.

@@ -37,6 +37,9 @@ struct ChangePlan {
     /// One reload could let two partitions be quorate. After a failure all steps are rolled back.
     case votes
 
+    /// One reload could take a link down. After a failure all steps are rolled back.
+    case pingTimers
+
     /// Slow nodes need ``ShortTimers``. If these can't be removed again, that is only a warning.
     case encryption
   }
@@ -115,7 +118,7 @@ extension ChangePlan {
     throws(SafeEditError)
   {
     self = try Self.choose(situation, methods, options)
-    checks.warnings = situation.warnings
+    checks.warnings = situation.warnings + (changesFile ? edit.warningsOfSingleReload : [])
     // A job stops the nodes that it removes.
     if case .command = options.perChange.role, !phases.contains(.stopAll) {
       try WritePreflight.refuseToDropMulticastMember(edit)
@@ -215,10 +218,11 @@ extension ChangePlan {
     }
     // Another node's file must arrive byte for byte, and steps would raise its `config_version`.
     if case .copy = situation.request.content { return ChangePlan(edit: edit, phases: [.write]) }
-    // Steps for the votes need all nodes to start from the same file, and to get each step.
-    if !situation.filesMayDiffer, !options.leavesOthers, let migration = voteSteps(of: edit) {
+    // Steps for votes and timers need all nodes to start from the same file, and to get each step.
+    if !situation.filesMayDiffer, !options.leavesOthers, let migration = ownSteps(of: edit) {
       edit.steps = migration.steps
-      return ChangePlan(edit: edit, phases: [.series(.votes)])
+      let changesVotes = edit.plan.hazards.contains { $0.id == .votesJump }
+      return ChangePlan(edit: edit, phases: [.series(changesVotes ? .votes : .pingTimers)])
     }
     return ChangePlan(edit: edit, phases: [edit.usesShortTimers ? .series(.encryption) : .write])
   }
@@ -241,8 +245,8 @@ extension ChangePlan {
     return migration.steps.count > 1 ? migration : nil
   }
 
-  /// Returns the steps that a change of votes needs; nil if it needs none, or can't take them.
-  private static func voteSteps(of edit: PreparedEdit) -> Migration? {
+  /// Returns the steps that votes or ping timers need; nil if they need none, or can't take them.
+  private static func ownSteps(of edit: PreparedEdit) -> Migration? {
     let daemonRunsFile = edit.state != nil && !edit.preflight.contains { $0.check == .version }
     guard daemonRunsFile, !edit.plan.isImpossibleInOneReload else { return nil }
     return try? edit.plan.migration?.get()

@@ -89,6 +89,12 @@ public struct PreparedEdit: Sendable {
     return memberCount > 1 && plan.hazards.contains { ids.contains($0.id) }
   }
 
+  /// The warning that the ping timers need steps, if the change is made with one reload.
+  var warningsOfSingleReload: [String] {
+    guard steps.isEmpty, !delivery.stopsAllNodes else { return [] }
+    return plan.hazards.filter { $0.id == .pingTimersJump }.map { "\($0.message) [\($0.id)]" }
+  }
+
   /// The change without the objections that don't apply if it is made in steps.
   var inSteps: PreparedEdit {
     var edit = self

@@ -72,7 +72,10 @@ struct EditRemarks {
       if hazard.isRemovedBySteps, edit.takesLinkSteps { continue }
       if hazard.remedy != nil, edit.delivery.stopsAllNodes { continue }
       if Hazard.ID.avoidedByRestart.contains(hazard.id), edit.restarts.shown != nil { continue }
-      let remedy = hazard.id == .votesJump && !edit.steps.isEmpty ? "; steps avoid that" : ""
+      let isAvoided = Hazard.ID.avoidedByOwnSteps.contains(hazard.id) && !edit.steps.isEmpty
+      // The checks have a warning about it.
+      if hazard.id == .pingTimersJump, !isAvoided { continue }
+      let remedy = isAvoided ? "; steps avoid that" : ""
       let message = "\(hazard.message)\(remedy) [\(hazard.id)]"
       if hazard.kind == .notice, !hazard.isWarning {
         plan.notes.append(message)

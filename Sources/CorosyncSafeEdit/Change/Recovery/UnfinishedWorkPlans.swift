@@ -32,7 +32,7 @@ extension ReadsLocalNode {
     let step = entry.change.seriesStep
     let open = (try? store.journal.openSeries(of: store.file.realPath)) ?? []
     if let series = open.first(where: { $0.plan.purpose == step?.purpose }) {
-      plan = stepsPlan(of: series.plan, from: series.plan.titles.count, going: .back)
+      plan = stepsPlan(of: series.plan, from: series.plan.stepToConfirm, going: .back)
     } else if let new = try? store.journal.newBytes(of: entry.id),
       let old = try? store.journal.oldBytes(of: entry.id)
     {

@@ -19,7 +19,7 @@ struct ChangeInSteps: UsesEditContext {
     }
     switch kind {
     case .links: return .series(runOrPause(try begin()))
-    case .votes: return .single(try runOrRollBack(begin(), edit))
+    case .votes, .pingTimers: return .single(try runOrRollBack(begin(), edit))
     case .encryption:
       // The journal entries of the steps are enough; a record of a series would block other changes.
       let writer = SeriesStepWriter(context: context)
@@ -56,6 +56,40 @@ struct ChangeInSteps: UsesEditContext {
     let loop = SeriesStepLoop(context: context, held: held)
     let outcome = loop.run(from: position, direction)
     return outcome.isFirstStepRolledBack ? discarding(outcome, held) : outcome
+  }
+
+  /// Removes the temporary ping timers of a change that the user has just confirmed.
+  ///
+  /// The confirmation stands whatever happens here, so the observer only gets a warning.
+  func finish(afterConfirming entry: JournalEntry) {
+    guard let step = entry.change.seriesStep, let count = step.count, step.number < count else {
+      return
+    }
+    // After another change, the offline nodes could not rejoin with the confirmed file.
+    let keepsTimers = store.journal.wasConfirmedByForce(entry.id)
+    let reasons: [String]
+    do throws(SafeEditError) {
+      guard let series = try records.open().first, series.plan.purpose == step.purpose else {
+        return
+      }
+      let outcome = try ChangeInSteps(context: context.with(observer: SilentObserver()))
+        .resume(series, keepsTimers ? .stay : .onward)
+      switch outcome.ending {
+      case .completed: return
+      case .dropped, .overtaken:
+        return observer.report(.leftover(series.plan.warningOfTemporaryPings))
+      default: reasons = outcome.reasons
+      }
+    } catch .seriesBusy, .seriesElsewhere {
+      // The program that has waited for the confirmation goes on by itself.
+      return
+    } catch {
+      reasons = [error.problem]
+    }
+    observer.report(
+      .leftover(
+        "the temporary ping timers could not be removed: \(reasons.joined(separator: "; ")); "
+          + "to try again: \(here: "corosync-edit recover")"))
   }
 
   // MARK: After a failure
@@ -149,7 +183,8 @@ struct ChangeInSteps: UsesEditContext {
     of series: SeriesOutcome
   ) -> EditOutcome {
     var edit = edit
-    if case .completed = series.ending {
+    // A change that waits for `confirm` may still have its temporary ping timers.
+    if case .completed = series.ending, series.position == series.series.titles.count {
       edit = context.contentCheck.check(
         edit, endingWith: last.edit.candidate)
     }

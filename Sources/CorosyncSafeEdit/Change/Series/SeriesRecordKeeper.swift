@@ -165,6 +165,13 @@ struct SeriesRecordKeeper: ReadsLocalNode {
   /// Returns the error with which an unfinished series blocks other changes.
   func refusal(for series: ChangeSeries) throws(SafeEditError) -> SafeEditError {
     if try rethrowing(store.journal.isHeldByLivingProcess(series)) { return .seriesBusy(series) }
+    // For the user, a change with temporary ping timers is a single one, which has not stopped.
+    if let entry = try rethrowing(store.openEntries()).first,
+      let seconds = entry.secondsToConfirm(at: clock.now()), seconds > 0,
+      series.plan.isWithinTemporaryPings
+    {
+      return .awaitsConfirmation(entry.id.description, secondsLeft: seconds)
+    }
     if let node = try nodeAtWork(on: series) { return .seriesElsewhere(series, node: node) }
     return .unfinishedSeries(series, try position(in: series))
   }

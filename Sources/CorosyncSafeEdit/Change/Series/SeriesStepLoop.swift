@@ -211,7 +211,7 @@ extension ChangeSeries.Plan {
   /// with the first content, the node could not rejoin, and so the check stays.
   var checksWaivedIfUnconfirmed: Set<CheckName> {
     let first = Configuration(Document(contents[0]))
-    let beforeLastStep = Configuration(Document(contents[titles.count - 1]))
+    let beforeLastStep = Configuration(Document(contents[stepToConfirm - 1]))
     let sharesLink = first.links.contains { link in
       guard first.port(of: link) == beforeLastStep.port(of: link) else { return false }
       return first.nodes(in: beforeLastStep.nodeIDs).allSatisfy { node in

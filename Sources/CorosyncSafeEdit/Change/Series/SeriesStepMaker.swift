@@ -12,6 +12,8 @@ struct SeriesStepMaker: UsesEditContext {
     let old = plan.contents[step.isUndone ? step.number : step.number - 1]
     let new = plan.contents[step.isUndone ? step.number - 1 : step.number]
     try context.openChangeWait.awaitSharedFile()
+    let pause = plan.pause(before: step)
+    if pause > .zero, !options.isDryRun { cluster?.rest(for: pause) }
     let live = try rethrowing(store.read()).bytes
     guard ContentPosition(of: document(live), in: [old]) != nil else { return nil }
     let command = SeriesStepJournalCommand.text(for: step, of: plan.purpose)
@@ -35,8 +37,13 @@ struct SeriesStepMaker: UsesEditContext {
     var perChange = perChange
     perChange.role = .seriesStep(series, place, whole: role)
     perChange.checks.waive(perChange.role.waivedChecks)
-    // The user confirms the series as a whole, and so only its last step.
-    if step.isUndone || step.number < step.count { perChange.confirmWithin = nil }
+    // The user confirms the series as a whole, and so only one of its steps.
+    if step.isUndone || step.number != series.plan.stepToConfirm { perChange.confirmWithin = nil }
+    if series.plan.changesOnlyTemporaryPings(inStep: step.number) {
+      // The change as a whole has passed these checks; it may be about to remove a dead link.
+      perChange.checks.waive([.links, CheckName(RuleID.valueBreaksCluster)])
+      perChange.checks.acceptsDeadLinks = true
+    }
     if step.isUndone {
       perChange.checks.waiveForRollback()
       // A link that no longer works must not prevent the others from being restored.

@@ -43,13 +43,8 @@ struct ShortTimers {
     }
     for (link, ping) in timers.pings.sorted(by: { $0.key < $1.key })
     where ping.interval > Self.pingInterval {
-      let section = ConfigurationPath("totem").appending(
-        "interface", .value(key: "linknumber", value: "\(link)"))
       let timeout = max(ping.timeout, timers.token)
-      settings += [
-        SetKey(section.appending("knet_ping_interval"), to: "\(Self.pingInterval.rawValue)"),
-        SetKey(section.appending("knet_ping_timeout"), to: "\(timeout.rawValue)"),
-      ]
+      settings += SetKey.pingTimers(of: link, interval: Self.pingInterval, timeout: timeout)
     }
     // A key can't be set in a broken file, or in one with two sections for it; the change must work
     // without the key.
@@ -60,53 +55,14 @@ struct ShortTimers {
     }
   }
 
+  private var temporary: TemporarySettings { TemporarySettings(settings: settings, former: former) }
+
   /// Returns the operations that bring back the former timers afterwards.
-  func ending(in live: Configuration) -> [any EditOperation] {
-    let (restored, removed) = leftovers(in: live)
-    return restored + removed.map { UnsetKey($0) }
-  }
+  func ending(in live: Configuration) -> [any EditOperation] { temporary.removal(from: live) }
 
   /// Returns the warning that the file still has these timers, with the commands that remove them.
   func warning(about live: Configuration) -> String {
-    let (restored, removed) = leftovers(in: live)
-    var commands: [ShellCommand] = []
-    if !restored.isEmpty {
-      let assignments = restored.map { "\($0.path)=\($0.value)" }
-      commands.append("corosync-edit set \(assignments)")
-    }
-    if !removed.isEmpty {
-      let paths = removed.map { "\($0)" }
-      commands.append("corosync-edit unset \(paths)")
-    }
-    return
-      "the file still has the short timers of this change, which are harmless; to remove them when "
-      + "all nodes are online: \(ShellCommand(inOrder: commands))"
-  }
-
-  /// Returns what removes these timers: the former values to restore, and the added settings and
-  /// sections to delete.
-  private func leftovers(
-    in live: Configuration
-  ) -> (restored: [SetKey], removed: [ConfigurationPath]) {
-    var restored: [SetKey] = []
-    var removed: [ConfigurationPath] = []
-    for setting in settings where live.document[setting.path] == setting.value {
-      if let value = former.document[setting.path] {
-        restored.append(SetKey(setting.path, to: value))
-      } else if let section = setting.path.parent, isAdded(section, to: live) {
-        if !removed.contains(section) { removed.append(section) }
-      } else {
-        removed.append(setting.path)
-      }
-    }
-    return (restored, removed)
-  }
-
-  /// True if a section was added for the timers of a link, and has only them and the link's number.
-  private func isAdded(_ section: ConfigurationPath, to live: Configuration) -> Bool {
-    let keysOfAddedSection = ["linknumber", "knet_ping_interval", "knet_ping_timeout"]
-    return former.index.sections(section).isEmpty
-      && live.index.values(at: section).count == keysOfAddedSection.count
+    temporary.warning(about: live, calling: "short timers")
   }
 
   /// True if a configuration is the former one with these timers, apart from `config_version`.

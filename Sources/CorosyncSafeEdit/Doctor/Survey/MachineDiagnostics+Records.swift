@@ -50,7 +50,9 @@ extension MachineDiagnostics {
 
   private static func openSeries(of live: StoreAndDaemon) throws -> OpenSeries? {
     if try live.store.journal.openSeries(of: live.store.file.realPath).isEmpty { return nil }
-    guard let work = try live.editor().reader.unfinishedSeries() else { return nil }
+    guard let work = try live.editor().reader.unfinishedSeries(), work.kind == .series else {
+      return nil
+    }
     let isOwn = work.otherNode == nil
     return OpenSeries(
       description: work.description, isWorkedOn: isOwn && work.state == .running, isOwn: isOwn,

@@ -110,6 +110,7 @@ struct ChangePlanTests {
     case .write: "write"
     case .series(.links): "links"
     case .series(.votes): "votes"
+    case .series(.pingTimers): "ping timers"
     case .series(.encryption): "encryption"
     case .stop(let nodes): "stop \(nodes.joined(separator: " "))"
     case .rejoin(let nodes): "rejoin \(nodes.joined(separator: " "))"
