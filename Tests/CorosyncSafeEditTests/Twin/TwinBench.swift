@@ -195,7 +195,7 @@ final class Witness: EditObserver {
     case .waitingForConfirmation: "waiting for a word"
     case .rollingBack: "rolling back"
     case .planned, .waitingForCommand, .settled, .willWrite, .stepEnded, .stepRolledBack,
-      .stillWaiting, .holdChanged, .leftover, .willRestart:
+      .stillWaiting, .holdChanged, .leftover, .checkingAgain, .willRestart:
       nil
     }
   }
