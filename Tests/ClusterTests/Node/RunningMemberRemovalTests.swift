@@ -50,6 +50,24 @@ struct RunningMemberRemovalTests {
     try lab.require("touch /etc/pve/written && corosync-edit verify")
   }
 
+  @Test func theGuardsMakeTheSecondReloadOfAKilledCommand() throws {
+    let lab = try LabCluster.withSSH(["--nodes", "4"])
+    defer { lab.takeDown() }
+    for node in ClusterTests.nodes { try slowDownReloads(on: node, in: lab) }
+    let words = ["node", "remove", "cuatro", "--force", "member-removed", "--yes", "--verbose"]
+    let program = try lab.start(LabCluster.program + words, on: "uno")
+    try program.waitForMessage("waiting for every member")
+    try lab.require("until corosync-quorumtool -s | grep -q '^Nodes: *3'; do sleep 0.05; done")
+    kill(program.id, SIGKILL)
+    _ = try program.wait()
+    // The guards may keep the change or roll it back; either way, no missing vote is expected.
+    let settled = [Votes(3, of: 3, needed: 2), Votes(4, of: 4, needed: 3)]
+    let result = try poll(within: .seconds(40)) {
+      try votes(on: "uno", in: lab).flatMap { settled.contains($0) ? $0 : nil }
+    }
+    #expect(result != nil)
+  }
+
   @Test func votesThatStayExpectedAreNamed() throws {
     let file = try LabCluster.configuration(["--nodes", "4"])
       .replacing("provider:", with: "expected_votes_tracking: 1\nprovider:")

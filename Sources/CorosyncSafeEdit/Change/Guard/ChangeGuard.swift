@@ -47,6 +47,7 @@ package struct ChangeGuard: ReadsLocalNode {
     var settledSince: Duration?
     var hasRestartedDevice = false
     var clockWatch = ClockWatch(clock)
+    var removedVotes = RemovedVotesWatch(of: entry, on: localNode)
     defer { hold.signal.withdraw() }
     while true {
       let state = nextState(&clockWatch)
@@ -79,6 +80,7 @@ package struct ChangeGuard: ReadsLocalNode {
       case .waitingForNodes(let rule, let cluster):
         if let result = waitForNodes(rule, in: cluster, &wait) { return result }
       case .settled(let rule):
+        if rule.file != .old { removedVotes.reloadIfNeeded(cluster) }
         if let result = finish(rule, &settledSince) { return result }
       }
     }
