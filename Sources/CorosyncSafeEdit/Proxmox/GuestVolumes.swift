@@ -24,7 +24,12 @@ extension GuestVolumes {
     "virtio", "vmstate",
   ]
 
-  /// The names that the volume may have among those options.
+  /// The keys whose values can look like a volume, but are free text, a secret or a MAC address.
+  private static let textKeys: Set<Substring> = [
+    "cipassword", "description", "env", "lxc.environment", "lxc.environment.runtime", "net",
+  ]
+
+  /// The names that the volume may have among the options of the ``volumeKeys``.
   private static let volumeOptions: Set<String> = ["file", "path", "volume"]
 
   /// A volume as a line of the guest's file has it.
@@ -41,7 +46,7 @@ extension GuestVolumes {
     _ directories: DirectoryMappings
   ) {
     self.init(guest: guest)
-    let uses = lines.flatMap { Self.uses(in: $0, directories) }
+    let uses = lines.flatMap { Self.uses(in: $0, storages, directories) }
     let declaredShared = Set(uses.filter(\.isDeclaredShared).map(\.volume))
     for volume in uses.map(\.volume).uniqued() {
       if storages.isUnknown(volume) { unknown.append(volume) }
@@ -55,12 +60,16 @@ extension GuestVolumes {
     }
   }
 
-  private static func uses(in line: Substring, _ directories: DirectoryMappings) -> [Use] {
+  private static func uses(
+    in line: Substring, _ storages: StoragesOfLeavingNode, _ directories: DirectoryMappings
+  ) -> [Use] {
+    if line.hasPrefix("#") { return [] }
     // LXC's own keys may be written with "=".
     guard let separator = line.firstIndex(where: ":=".contains) else { return [] }
     let key = line[..<separator].prefix { !$0.isNumber && !$0.isWhitespace }
     let value = line[separator...].dropFirst().trimming(\.isWhitespace)
     let options = ProxmoxPropertyString(value)
+    let isMarked = options["shared"].flatMap(ProxmoxSection.boolean) == true
     switch key {
     case "lxc.mount.entry": return [Use(volume: String(value.prefix { !$0.isWhitespace }))]
     case "cicustom": return options.allValues.map { Use(volume: $0) }
@@ -69,11 +78,15 @@ extension GuestVolumes {
         Use(volume: directory.path, isDeclaredShared: directory.isOnOtherNodes)
       }
     case _ where volumeKeys.contains(key):
-      let isMarked = options["shared"].flatMap(ProxmoxSection.boolean) == true
       return options.mainValues(named: volumeOptions).map {
         Use(volume: $0, isDeclaredShared: isMarked)
       }
-    default: return []
+    case _ where textKeys.contains(key): return []
+    // Later versions of Proxmox VE may have more keys for volumes.
+    default:
+      return options.allValues.filter(storages.isVolume).map {
+        Use(volume: $0, isDeclaredShared: isMarked)
+      }
     }
   }
 }

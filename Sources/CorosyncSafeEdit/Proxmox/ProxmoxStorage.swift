@@ -13,8 +13,22 @@ struct ProxmoxStorage {
 
   /// The storage types that are shared even without the property `shared`.
   private static let sharedTypes: Set = [
-    "cephfs", "cifs", "drbd", "glusterfs", "iscsi", "iscsidirect", "nfs", "pbs", "rbd", "zfs",
+    "cephfs", "cifs", "drbd", "glusterfs", "iscsi", "iscsidirect", "nfs", "nvmeof", "pbs", "rbd",
+    "zfs",
   ]
+
+  /// The storage types that are local without that property; any other type may be shared.
+  private static let localTypes: Set = ["btrfs", "dir", "esxi", "lvm", "lvmthin", "zfspool"]
+
+  /// The content types that are neither disks nor backups; any other one may be a guest's disk.
+  ///
+  /// That includes "none": the LUNs of such a target carry the volume group of another storage.
+  private static let fileContents: Set = ["import", "iso", "snippets", "vztmpl"]
+
+  /// Returns false for the type of a third-party plugin, or of a later version of Proxmox VE.
+  static func isKnown(type: String) -> Bool {
+    sharedTypes.contains(type) || localTypes.contains(type)
+  }
 
   let section: ProxmoxSection
 
@@ -22,20 +36,19 @@ struct ProxmoxStorage {
   var nodes: [String] { section.elements(of: "nodes") }
 
   var content: Content {
-    // The LUNs of a target with the content "none" carry the volume group of another storage.
-    if section.type.hasPrefix("iscsi") { return .disks }
-    let kinds = section.elements(of: "content")
+    let kinds = Set(section.elements(of: "content"))
     // Without the property, the default of the storage type applies.
     if kinds.isEmpty { return ["pbs", "cephfs"].contains(section.type) ? .backups : .disks }
-    if kinds.contains("images") || kinds.contains("rootdir") { return .disks }
-    return kinds.contains("backup") ? .backups : .files
+    let delicate = kinds.subtracting(Self.fileContents)
+    if delicate.isEmpty { return .files }
+    return delicate == ["backup"] ? .backups : .disks
   }
 
-  /// Returns true if it is shared, and the cluster keeps it when a node leaves.
+  /// Returns true if it may be shared, and the cluster keeps it when a node leaves.
   func staysInCluster(without node: String) -> Bool {
     // In doubt a storage is shared, so any value counts that is not a clear "no".
     let isMarked = section.properties["shared"] != nil && section.flag("shared") != false
-    guard isMarked || Self.sharedTypes.contains(section.type) else { return false }
+    guard isMarked || !Self.localTypes.contains(section.type) else { return false }
     let isOnlyOfLeavingNode = Set(nodes) == [node]
     return !isOnlyOfLeavingNode
   }
@@ -55,7 +68,7 @@ struct ProxmoxStorage {
 
 /// The storages of a cluster, as a node that leaves it sees them.
 struct StoragesOfLeavingNode {
-  /// The storages that are shared, and that the cluster keeps.
+  /// The storages that may be shared, and that the cluster keeps.
   let shared: [ProxmoxStorage]
 
   private let knownIDs: Set<String>
@@ -84,6 +97,9 @@ struct StoragesOfLeavingNode {
     }
     return false
   }
+
+  /// Returns true if a text is `STORAGE:NAME`, with a storage that `storage.cfg` has.
+  func isVolume(_ text: String) -> Bool { Self.storageID(of: text).map(knownIDs.contains) ?? false }
 
   /// Returns true if a volume names a storage that `storage.cfg` lacks.
   func isUnknown(_ volume: String) -> Bool {

@@ -16,8 +16,14 @@ extension SeparationFacts.Storage {
   private var ownPlace: String { type == "pbs" ? "its own namespace" : "its own directory" }
 
   func objection(leaving others: [String], isWritable: Bool) -> Objection {
+    let storage =
+      if ProxmoxStorage.isKnown(type: type) {
+        "the shared storage \(title)"
+      } else {
+        "the storage \(title), which may be shared, because its type is unknown"
+      }
     var objection = Objection(
-      forcedBy: SeparationCheck.sharedStorage, "storage.cfg gives it the shared storage \(title)",
+      forcedBy: SeparationCheck.sharedStorage, "storage.cfg gives it \(storage)",
       advice: isWritable ? advice(leaving: others) : adviceIfReadOnly)
     objection.risk = risk
     return objection

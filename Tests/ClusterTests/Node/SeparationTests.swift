@@ -67,6 +67,10 @@ struct SeparationTests {
     let guest = "/etc/pve/nodes/tres/qemu-server/200.conf"
     try lab.require("echo 'scsi0: nas:200/a.raw' >\(guest)")
     try lab.require(Self.separation(of: "tres"), status: 1, prints: "[guest-volumes]")
+    try lab.require("echo 'nvmeof: san' >>/etc/pve/storage.cfg; echo 'sata0: san:nvme-1' >\(guest)")
+    let said = try lab.require(Self.separation(of: "tres"), status: 1, prints: "[guest-volumes]")
+    #expect(said.contains("[shared-storage]"), "\(said)")
+    try lab.require("echo '  nodes uno,dos' >>/etc/pve/storage.cfg")
     try lab.require("rm \(guest) && corosync-edit set totem.token=3500 --yes")
     try lab.require("mkdir /run/dependents; echo active >/run/dependents/pve-ha-crm", on: "tres")
     let before = try lab.require(Self.checksums)

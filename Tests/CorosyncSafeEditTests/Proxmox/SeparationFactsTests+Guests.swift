@@ -16,7 +16,8 @@ extension SeparationFactsTests {
     ("nfs: s\n\tnodes uno,dos", true), ("nfs: s\n\tnodes dos,tres", true),
     ("nfs: s\n\tnodes tres", false), ("lvm: s\n\tshared 1\n\tnodes tres", false),
     ("dir: s", false), ("lvm: s\n\tshared 0", false), ("lvmthin: s", false), ("zfspool: s", false),
-    ("btrfs: s", false),
+    ("btrfs: s", false), ("nvmeof: s", true), ("future: s", true), ("future: s\n\tshared 0", true),
+    ("future: s\n\tnodes tres", false),
   ]
 
   /// Guest files, with the volume that they have on the storage `s`.
@@ -40,6 +41,8 @@ extension SeparationFactsTests {
     (machine, "scsi1: /dev/disk/by-path/pci-0000:00:1f.2-ata-1\nhostpci0: 0000:01:00", nil),
     (machine, "ide2: s:iso/debian.iso,media=cdrom\nide3: none,media=cdrom", nil),
     (machine, "#scsi0: s:a\ndescription: s:a\nscsi0: local:a,serial=s:a\nscsi1:\nsata0: =,", nil),
+    (machine, "nvme0: s:a,size=1G", "s:a"), (container, "cache: size=1G,source=s:a", "s:a"),
+    (machine, "nvme0: local:a\n#nvme1: s:a\ncipassword: s:a\nnet0: virtio=s:24:11\ntags: x:a", nil),
     (container, "rootfs: s:subvol-100-disk-0,size=8G", "s:subvol-100-disk-0"),
     (container, "mp0: mp=/data,volume=s:a", "s:a"), (container, "unused0: s:a", "s:a"),
     (container, "rootfs: local:a\n[monday]\nmp1: s:a,mp=/data", "s:a"),

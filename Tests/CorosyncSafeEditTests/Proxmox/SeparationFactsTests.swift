@@ -30,7 +30,8 @@ struct SeparationFactsTests {
       ("nfs: s\n\tdisable", nil), ("nfs: s\n\tnodes uno,dos", nil), ("rbd: s\n\tnodes tres", nil),
       ("#nfs: s", nil), ("nfs: s\n\tserver nas", "uno,dos"), ("pbs:s\n\tdisable 0", "uno,dos"),
       ("lvm: s\n  shared 1", "uno,dos"), ("dir: s\n\tshared\n\tnodes dos,tres", "dos"),
-      ("dir: local\n\tdisable\n\ncifs: s\n", "uno,dos"),
+      ("dir: local\n\tdisable\n\ncifs: s\n", "uno,dos"), ("nvmeof: s", "uno,dos"),
+      ("future: s", "uno,dos"), ("future: s\n\tnodes tres", nil), ("esxi: s", nil),
     ] as [(String, String?)])
   func aStorageCountsIfOthersUseItToo(text: String, staying: String?) throws {
     let found = try objections(with: ["/etc/pve/storage.cfg": text])
@@ -41,7 +42,9 @@ struct SeparationFactsTests {
   @Test(arguments: [
     ("pbs: s", "namespace"), ("nfs: s\n\tcontent iso,backup", "prune"),
     ("nfs: s\n\tcontent iso,vztmpl", "ISO"), ("nfs: s\n\tcontent iso,rootdir", "disk"),
-    ("iscsi: s\n\tcontent none", "disk"),
+    ("iscsi: s\n\tcontent none", "disk"), ("nvmeof: s\n\tcontent none", "disk"),
+    ("nfs: s\n\tcontent vm-state", "disk"), ("nfs: s\n\tcontent backup,ct-vol", "disk"),
+    ("nfs: s\n\tcontent iso,future", "disk"), ("nfs: s\n\tcontent snippets,import", "ISO"),
   ])
   func theAdviceFitsTheContent(text: String, word: String) throws {
     let found = try facts(with: ["/etc/pve/storage.cfg": text])
@@ -51,6 +54,12 @@ struct SeparationFactsTests {
       #expect(said.contains(word))
       #expect(said.contains("disk") == (word == "disk"))
     }
+  }
+
+  @Test(arguments: ["nvmeof", "future"])
+  func onlyAnUnknownTypeIsSharedInDoubt(type: String) throws {
+    let found = try objections(with: ["/etc/pve/storage.cfg": "\(type): s"])
+    #expect(found.map { $0.message.contains("may be shared") } == [type == "future"])
   }
 
   @Test(arguments: [

@@ -32,7 +32,8 @@ extension CheckDescription {
       """
       storage.cfg enables a shared storage for the node that is separated, and for others. Storage \
       locks don't work between clusters, and guests with the same id prune each other's backups. \
-      Restrict the storage to the other nodes with pvesm.
+      Restrict the storage to the other nodes with pvesm. A storage of an unknown type, such as \
+      that of a third-party plugin, counts as shared.
       """),
     CheckDescription(
       "ceph-daemon",
