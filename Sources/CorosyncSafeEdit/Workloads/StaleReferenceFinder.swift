@@ -50,7 +50,12 @@ struct StaleReferenceFinder {
       if place.path == Self.fabrics { return words.contains { $0.hasSuffix("_\(old)") } }
       return words.contains(where: isOld)
     }
-    var tasks = places.filter(hasOldName).map { place in
+    let known = places
+    let ofProxmox = ProxmoxConfigurationFiles(in: files)
+    let others = Set(ofProxmox.paths).subtracting(known.map(\.path)).sorted()
+      .filter { ofProxmox.nodes(in: $0).contains(where: isOld) }
+      .map { Place(subject: "the lists of nodes", path: $0) }
+    var tasks = (known.filter(hasOldName) + others).map { place in
       "replace \(escaped(old)) in \(place.subject): \(escaped(place.path))"
     }
     if words(in: Self.pcsHosts).contains(where: isOld) {

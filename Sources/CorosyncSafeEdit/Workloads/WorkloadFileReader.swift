@@ -43,6 +43,11 @@ final class WorkloadFileReader {
     read(path) { try BoundedFileSystem().status(at: FilePath($0)) } != nil
   }
 
+  /// Returns false for a symbolic link too.
+  func isDirectory(_ path: String) -> Bool {
+    read(path) { try BoundedFileSystem().status(at: FilePath($0)) }?.kind == .directory
+  }
+
   /// Returns the time since 1970 of the last change of a file; nil if it is missing.
   func changeTime(of path: String) -> Duration? { statusChangeTime(of: root + path) }
 

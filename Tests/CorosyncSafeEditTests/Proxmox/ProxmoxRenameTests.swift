@@ -48,11 +48,21 @@ struct ProxmoxRenameTests {
     ("sdn/controllers.cfg", "bgp: edge\n\tnode NODE"),
     ("sdn/fabrics.cfg", "ospf_node: core_NODE\n\tip 10.1.0.3"),
     ("vzdump.cron", "0 2 * * * root vzdump --node NODE"),
+    ("multipath.cfg", "wwid: 3600a\n\talias tres\n\t# nodes tres\n\tnodes uno, NODE"),
+    ("future.cfg", "node: NODE"), ("future/part.cfg", "kind: tres\n\tnodes uno:1,NODE:2"),
+    ("mapping/future.cfg", "tres\n\tmap id=1,node=NODE"),
+    ("storage.cfg", "lvm: san\n\tnodes NODE"),
   ])
   func `a file is listed if it names the node`(name: String, text: String) throws {
     for node in ["tres", "dos"] {
       let tasks = try tasks(with: ["etc/pve/\(name)": text.replacing("NODE", with: node)])
-      #expect(tasks.contains { $0.hasSuffix(": /etc/pve/\(name)") } == (node == "tres"))
+      #expect(tasks.count { $0.hasSuffix(": /etc/pve/\(name)") } == (node == "tres" ? 1 : 0))
     }
+  }
+
+  @Test(arguments: ["priv/token.cfg", "priv/acme/plugins.cfg", "nodes/uno/priv/a.cfg", "a.cfg.bak"])
+  func `secrets and other kinds of files are not searched`(name: String) throws {
+    let tasks = try tasks(with: ["etc/pve/\(name)": "kind: a\n\tnodes tres"])
+    #expect(!tasks.contains { $0.contains(name) })
   }
 }
