@@ -64,7 +64,7 @@ extension SafeEditError {
   var exitStatus: ExitStatus {
     switch self {
     case .store(.otherHardLinks): .refused
-    case .store: .files
+    case .store(let error): error.isUnconfirmedWrite ? .uncertain : .files
     case .cluster, .seriesNeedsCluster, .unreachable: .daemon
     case .unfinished: .uncertain
     case .edit, .refused, .staleCandidate, .declined, .workDeclined, .interrupted, .outrun, .busy,

@@ -352,6 +352,30 @@ import Testing
     #expect(try bench.store().leftovers().isEmpty)
   }
 
+  /// The errors are those of the attempts to rename the new file; the last one repeats.
+  @Test(
+    arguments: [
+      ([.permissionDenied], true), ([.resourceBusy], true), ([.ioError], false),
+      ([.timedOut], false), ([.socketNotConnected], false), ([.notPermitted], false),
+      ([.resourceBusy, .permissionDenied], false),
+    ] as [([Errno], Bool)])
+  func theOldContentHereProvesNothingByItself(errors: [Errno], isProof: Bool) throws {
+    let clock = ManualClock()
+    let bench = Self.bench(clock: clock)
+    bench.files.set(
+      .rule { call, _ in
+        let isOfLiveFile = call.path.starts(with: "/etc/pve") && !call.path.string.contains(".bak")
+        guard call.name == "rename", isOfLiveFile else { return nil }
+        return clock.uptime() == .zero ? errors.first : errors.last
+      })
+    let thrown = #expect(throws: StoreError.self) { try bench.write() }
+    let error = try #require(thrown)
+    #expect(bench.files.bytes(at: Self.live) == StoreBench.old)
+    #expect(error.isUnconfirmedWrite == !isProof)
+    #expect(error.description.contains("the old content") == isProof)
+    #expect(try bench.listing().entries.map(\.isOpen) == [!isProof])
+  }
+
   @Test func aBusyLockIsNotTakenForSomebodyElses() throws {
     let bench = Self.bench()
     bench.files.set(

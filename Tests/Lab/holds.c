@@ -1,6 +1,6 @@
 // Holds a program at a chosen moment of a change, if this library is preloaded. The moments are
-// "writing" and "written", before and after /etc/corosync/corosync.conf is replaced, and
-// "reloaded", after corosync has answered a request to reload.
+// "writing" and "written", before and after /etc/corosync/corosync.conf is replaced, "sharing",
+// before /etc/pve/corosync.conf is, and "reloaded", after corosync has answered a reload.
 //
 // The file /var/lib/holds/MOMENT-VERSION sets a hold for the file with that config_version. A
 // program that gets there creates MOMENT-VERSION.reached. It then sleeps until the hold is removed,
@@ -54,7 +54,10 @@ static int is_live_file(int directory, const char *path) {
 
 int renameat(int from, const char *old, int to, const char *new) {
   __typeof__(renameat) *real = dlsym(RTLD_NEXT, "renameat");
-  if (!is_live_file(to, new)) return real(from, old, to, new);
+  if (!is_live_file(to, new)) {
+    if (strcmp(new, "corosync.conf") == 0) hold("sharing", version_of(from, old));
+    return real(from, old, to, new);
+  }
   long version = version_of(from, old);
   hold("writing", version);
   int result = real(from, old, to, new);

@@ -185,7 +185,7 @@ extension PmxcfsState {
       case .forcedLocal: "pmxcfs is running in local mode (pmxcfs -l)"
       case .standalone: "pmxcfs is running in local mode, so /etc/pve is not that of the cluster"
       case .notJoined: "corosync has quorum, but pmxcfs has not joined the cluster"
-      case .left: "pmxcfs has left the cluster, so /etc/pve gets no updates, and writes to it hang"
+      case .left: "pmxcfs has left the cluster, so /etc/pve gets no updates, and can't be written"
       }
     }
   }

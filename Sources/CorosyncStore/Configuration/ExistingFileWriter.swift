@@ -108,7 +108,8 @@ struct ExistingFileWriter {
   /// Finds out the result of a failed rename; throws unless the new content is in place and the
   /// temporary file is gone.
   ///
-  /// A network or cluster file system can report a failure although the call succeeded.
+  /// A network or cluster file system can report a failure although the call succeeded. On pmxcfs,
+  /// it may even have succeeded only on the other nodes.
   private func requireSuccessDespite(
     _ error: FileSystemError, writing new: [UInt8], by replacement: AtomicFileReplacement
   ) throws(WriteErrorWithStage) {
@@ -119,7 +120,8 @@ struct ExistingFileWriter {
       if isTemporaryFileGone { return }
     }
     let hasOldContent = contentNow == live.snapshot.bytes
-    if hasOldContent { throw aborted(by: error, discarding: replacement) }
+    let mayHaveReachedOthers = backend.distributes && !Pmxcfs.provesNoChange(error)
+    if hasOldContent, !mayHaveReachedOthers { throw aborted(by: error, discarding: replacement) }
     let failure = failure(error, liveContent: hasNewContent ? .new : nil)
     throw WriteErrorWithStage(error: .write(failure), isClean: false, stage: .failed)
   }

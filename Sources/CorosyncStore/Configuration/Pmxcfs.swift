@@ -20,6 +20,9 @@ public struct Pmxcfs: Sendable {
   /// The `corosync.conf` that all nodes share.
   package var sharedFile: FilePath { root.appending("corosync.conf") }
 
+  /// The file that identifies the installation to backup software, since pve-cluster 9.1.13.
+  package var clusterID: FilePath { root.appending("cluster-id") }
+
   /// The time for which a call that fails with `EBUSY` is repeated.
   let busyLimit: Duration
 
@@ -69,6 +72,20 @@ public struct Pmxcfs: Sendable {
     }
   }
 
+  /// Returns true if an error proves that no node has applied a change.
+  ///
+  /// After any other error, this node can show the old state while the others have the new one.
+  /// Source: `dcdb_send_fuse_message` of pmxcfs.
+  static func provesNoChange(_ error: FileSystemError) -> Bool {
+    switch error.errno {
+    case .resourceBusy: true
+    // Without quorum nothing is sent. But before 9.1.10, a change that was sent just before corosync
+    // died fails with EBUSY, and only the next attempt with EACCES.
+    case .permissionDenied: !error.followsBusyAttempt
+    default: false
+    }
+  }
+
   /// Returns the reason why a file must not be changed; nil if it can be.
   ///
   /// On Proxmox VE, the local copy must not be changed while the shared file exists, and neither of
@@ -105,6 +122,6 @@ public enum BackendError: Hashable, Sendable {
   ///   - isSeen: True if that file was read and shows no quorum; false if the loss is only assumed.
   case notQuorate(members: FilePath, isSeen: Bool)
 
-  /// pmxcfs was still synchronizing after this time.
+  /// pmxcfs was still busy after this time: it is synchronizing, or has left the cluster.
   case busy(waited: Duration)
 }

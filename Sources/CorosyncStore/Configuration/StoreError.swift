@@ -44,6 +44,11 @@ public indirect enum StoreError: Error, Sendable, CustomStringConvertible {
   /// Neither `XDG_STATE_HOME` nor `HOME` is a path for the state directory.
   case noStateDirectory
 
+  /// True if a write has failed, and the file may have the new content nevertheless.
+  package var isUnconfirmedWrite: Bool {
+    if case .write(let failure) = self { failure.liveContent == nil } else { false }
+  }
+
   /// The error in one clause: the call, the path and, if it may be unclear, which content the file
   /// has.
   public var description: String {
@@ -128,8 +133,7 @@ public struct WriteFailure: Error, Hashable, Sendable, CustomStringConvertible {
       text += "; the cluster is \(isSeen ? "" : "probably ")not quorate, so the file system"
       text += " is read-only (see \"quorate\" in \(quoted(members)))"
     case .busy(let waited):
-      text += "; the cluster file system was still synchronizing after"
-      text += " \(waited.inSeconds), try again when it has finished"
+      text += "; pmxcfs was still synchronizing after \(waited.inSeconds), or has left the cluster"
     }
     switch liveContent {
     case .old: text += "; the old content of \(quoted(file)) is in place"
@@ -139,6 +143,7 @@ public struct WriteFailure: Error, Hashable, Sendable, CustomStringConvertible {
     for leftover in leftovers { text += "; left behind: \(quoted(leftover))" }
     // Whether quorum may be forced depends on the other nodes, which a store can't see.
     if case .notQuorate = backendError { text += "; to regain quorum: corosync-edit doctor" }
+    if case .busy = backendError { text += "; to find out which: corosync-edit doctor" }
     return text
   }
 }

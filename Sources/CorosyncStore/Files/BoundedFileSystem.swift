@@ -33,8 +33,8 @@ public struct BoundedFileSystem: FileSystem {
   /// Makes a file system that repeats the calls for which `base` is too busy; each try keeps the
   /// time limit of `base`.
   ///
-  /// That is safe for a write too: a call that reports "busy" has written nothing, and a call that
-  /// has written a part does not report "busy".
+  /// That is safe for a write too: a call that reports "busy" has not moved the file's offset, and a
+  /// call that has written a part does not report "busy".
   init(_ base: any FileSystem, repeatingFor limit: Duration, clock: any StoreClock) {
     self.base = base
     policy = .repeatWhileBusy(limit: limit, clock: clock)
@@ -82,11 +82,18 @@ public struct BoundedFileSystem: FileSystem {
       return try result.get()
     case .repeatWhileBusy(let limit, let clock):
       let deadline = clock.uptime() + limit
+      var wasBusy = false
       while true {
         do throws(FileSystemError) {
           return try body()
         } catch {
-          guard error.errno == .resourceBusy, clock.uptime() < deadline else { throw error }
+          guard error.errno == .resourceBusy else {
+            var failure = error
+            failure.followsBusyAttempt = wasBusy
+            throw failure
+          }
+          guard clock.uptime() < deadline else { throw error }
+          wasBusy = true
           clock.sleep(for: .milliseconds(500))
         }
       }

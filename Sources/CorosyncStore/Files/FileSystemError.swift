@@ -14,6 +14,9 @@ public struct FileSystemError: Error, Hashable, Sendable, CustomStringConvertibl
   /// The error that the call returned.
   public let errno: Errno
 
+  /// True if the call has failed with `EBUSY` first, and in this way when it was repeated.
+  var followsBusyAttempt = false
+
   /// Creates the error of a failed call.
   public init(call: String, path: FilePath, destination: FilePath? = nil, errno: Errno) {
     self.call = call

@@ -57,6 +57,8 @@ struct OutcomeText {
       "rolled back: the previous configuration is restored, config_version \(version)"
     case .uncertain where outcome.failureAccount?.nextStep == .continueMove:
       "the move is not finished: \(path) has config_version \(version)"
+    case .uncertain where outcome.failureAccount?.isContentUnknown == true:
+      "the outcome is uncertain: \(path) may have the old content or the new one"
     case .uncertain:
       "the outcome is uncertain: \(restoredQuorum)\(path) has config_version \(version)"
     }

@@ -12,6 +12,8 @@ struct SharedFileWrite {
       case .replaced: "someone else has changed the shared file"
       // The store's advice to lower the expected votes is wrong while a rollback can restore quorum.
       case .notQuorate: "the shared file could not be written, because pmxcfs had no quorum"
+      case .store(let error) where error.isUnconfirmedWrite:
+        "the write of the shared file was not confirmed: \(error)"
       case .store(let error): "the shared file could not be written: \(error)"
       }
     }

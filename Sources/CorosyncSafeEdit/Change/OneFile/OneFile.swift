@@ -83,6 +83,11 @@ struct OneFile: FilesToChange, UsesEditContext {
         context: context, edit: edit, held: written.entry,
         warnings: written.warnings.map(\.description))
     } catch {
+      if case .write(let failure) = error, error.isUnconfirmedWrite,
+        let entry = try? store.openEntries().first
+      {
+        return UnconfirmedWrite(context: context, edit: edit, id: entry.id, failure: failure)
+      }
       guard case .changedMeanwhile(let now) = error else { throw .store(error) }
       // A candidate was made from the old file, and would overwrite the other program's change. Any
       // other request is tried again.

@@ -23,6 +23,9 @@ package struct FailureAccount: Sendable {
 
   /// True if the user has stopped the work, so that nothing has to be fixed first.
   package var isInterruption = false
+
+  /// True if a write has failed, and may have replaced the file nevertheless.
+  package var isContentUnknown = false
 }
 
 extension FailureAccount {

@@ -22,7 +22,7 @@ struct ChangeRecovery: UsesEditContext {
       _ = try recoverOnAllNodes()
     }
     for id in try rethrowing(discardPartialEntries()) { observer.report(.discarded(id)) }
-    return results
+    return try results + rethrowing(changesOfSharedFile(isKeeping: isKeeping))
   }
 
   /// Removes the incomplete records of changes that never started.
