@@ -50,7 +50,7 @@ struct SimulatedFiles: FileSystem {
       throw FileSystemError(call: name, path: path, errno: .timedOut)
     }
     guard changes else { return try body(pmxcfs) }
-    if let errno = program.world.state.withLock({ $0.pmxcfsRefusal(on: program.node) }) {
+    if let errno = program.world.state.withLock({ $0.pmxcfsRefusal(on: program.node, at: path) }) {
       throw FileSystemError(call: name, path: path, errno: errno)
     }
     let value = try body(pmxcfs)

@@ -19,6 +19,7 @@ struct SimulatedPmxcfs {
 
   static let root: FilePath = "/etc/pve"
   static let file = root.appending("corosync.conf")
+  static let clusterID = root.appending("cluster-id")
   static let lock = root.appending("priv/lock/file-corosync_conf")
 
   /// The files, which survive a power failure.
@@ -52,6 +53,10 @@ struct SimulatedPmxcfs {
   }
 
   var content: [UInt8] { files.bytes(at: Self.file) ?? [] }
+
+  var clusterID: String? {
+    files.bytes(at: Self.clusterID).map { String(decoding: $0, as: UTF8.self) }
+  }
 
   /// Makes a folder equal to that of another node.
   fileprivate func copy(_ folder: FilePath, from source: MemoryFileSystem) {
@@ -90,6 +95,12 @@ extension World.State {
     }
     guard hasQuorum(node) else { return .permissionDenied }
     return isWhole(node) && nodes[node].pmxcfs?.busyUntil ?? 0 <= now ? nil : .resourceBusy
+  }
+
+  /// Returns the same for a change at a path; only `pmxcfs -l` gives up the cluster ID.
+  func pmxcfsRefusal(on node: Int, at path: FilePath) -> Errno? {
+    let isProtected = path == SimulatedPmxcfs.clusterID && nodes[node].pmxcfs?.mode != .forcedLocal
+    return isProtected ? .permissionDenied : pmxcfsRefusal(on: node)
   }
 
   /// Gives the members a change that a node has just made at a path.

@@ -22,6 +22,9 @@ struct SeparationFacts: Codable, Hashable, Sendable {
   /// The state of the cluster file system; nil if the machine has no Proxmox VE.
   var pmxcfs: PmxcfsState?
 
+  /// The content of `/etc/pve/cluster-id`; nil if there is none.
+  var clusterID: String?
+
   /// The names of the files that programs have written into `/etc/pve` while it is not mounted.
   var strayFiles: [String]?
   var sharedStorages: [Storage] = []
@@ -79,6 +82,7 @@ extension SeparationFacts {
     func sections(_ name: String) -> [ProxmoxSection] {
       ProxmoxSection.all(in: "/etc/pve/\(name)", files)
     }
+    clusterID = files.lines(of: Pmxcfs().clusterID.string).first.map(String.init)
     let storages = StoragesOfLeavingNode(sections("storage.cfg"), node: node)
     sharedStorages = storages.shared.filter { $0.isEnabled(on: node) }.map { storage in
       Storage(

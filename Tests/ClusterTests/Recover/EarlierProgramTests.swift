@@ -129,9 +129,24 @@ import Testing
   func aSeparation() throws {
     let lab = try lab("4/separation", ["--like-hosts"])
     defer { lab.takeDown() }
+    let shared = try lab.awaitClusterID()
     try lab.require("systemctl stop corosync", on: "dos")
     try lab.waitForMembership()
     #expect(try addresses(in: recover(lab, members: ["uno"])) == ["10.10.0.1"])
     try lab.require("test ! -e /etc/pve/corosync.conf && touch /etc/pve/probe", on: "dos")
+    #expect(try lab.awaitClusterID(on: "dos") != shared)
+  }
+
+  @Test(.needsPmxcfs)
+  func aSeparationThatIsRolledBack() throws {
+    let lab = try lab("4/separation", ["--like-hosts"])
+    defer { lab.takeDown() }
+    let shared = try lab.awaitClusterID()
+    try lab.require("systemctl stop corosync", on: "dos")
+    try lab.waitForMembership()
+    let printed = try lab.edit("recover", "--back")
+    #expect(printed.output.contains("rolled back"), "\(printed)")
+    try lab.expectOneCluster(["uno", "dos"], "\(printed)")
+    #expect(try lab.awaitClusterID(on: "dos") == shared)
   }
 }

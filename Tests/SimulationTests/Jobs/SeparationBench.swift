@@ -36,6 +36,7 @@ struct SeparationBench {
           node.files.put(Node.key, [UInt8](repeating: 0xAA, count: 256))
           try? node.files.synchronizeDirectory(Node.file.removingLastComponent())
           node.pmxcfs?.files.put(resources, Array("vm: 100\n".utf8))
+          node.pmxcfs?.files.put(SimulatedPmxcfs.clusterID, Array("cluster".utf8))
           for owner in 0..<count { node.pmxcfs?.files.put(guest(of: owner), Array("guest".utf8)) }
           state.startCorosync(node.number)
         }
@@ -120,8 +121,10 @@ struct SeparationBench {
     return found
   }
 
-  /// Checks a node before and after a reboot.
-  func expectAlone(_ number: Int, sourceLocation: SourceLocation = #_sourceLocation) {
+  /// Checks a node before and after a reboot; `wasLast` is true if the cluster has ended with it.
+  func expectAlone(
+    _ number: Int, wasLast: Bool = false, sourceLocation: SourceLocation = #_sourceLocation
+  ) {
     for isRebooted in [false, true] {
       if isRebooted {
         world.state.withLock { state in
@@ -140,6 +143,8 @@ struct SeparationBench {
         "/etc/pve is writable": refusal == nil,
         "corosync is stopped": !node.corosync.isRunning,
         "its files are gone": node.content.isEmpty && node.files.bytes(at: Node.key) == nil,
+        "no other node has its ID": node.pmxcfs?.clusterID
+          == (wasLast ? "cluster" : "node\(number + 1)"),
         "the guest is there": files[Self.guest(of: number).string] != nil,
         "HA is set aside": files[Self.resources.string] == nil
           && files["\(Self.resources).removed"] != nil,

@@ -26,7 +26,7 @@ import Testing
       #expect(bench.separate(1, on: 0) == .result(.done))
       #expect(bench.separate(0, on: 0) == .result(.done))
       for node in 0...1 {
-        bench.expectAlone(node)
+        bench.expectAlone(node, wasLast: node == 0)
         #expect(bench.separate(node, on: node) == .result(.unchanged))
       }
     }
@@ -130,7 +130,7 @@ import Testing
       }
       let crashes = bench.world.state.withLock { $0.nodes[node].kills }
       #expect(crashes == 1)
-      bench.expectAlone(node)
+      bench.expectAlone(node, wasLast: isLocal)
       if !isLocal { bench.expectCluster(0..<2, keeping: before) }
     }
   }

@@ -12,6 +12,7 @@ extension SimulatedProgram {
       return SeparationFacts()
     }
     var facts = pmxcfs.facts
+    facts.clusterID = pmxcfs.clusterID
     facts.pmxcfs = PmxcfsState(
       isMounted: pmxcfs.mode != .stopped, localProcess: pmxcfs.mode == .forcedLocal ? 815 : nil,
       file: pmxcfs.files.bytes(at: SimulatedPmxcfs.file).map { Data($0) },
@@ -65,6 +66,9 @@ extension World.State {
   mutating func startPmxcfs(on node: Int) {
     guard let pmxcfs = nodes[node].pmxcfs else { return }
     nodes[node].pmxcfs?.mode = pmxcfs.content.isEmpty ? .standalone : .clustered
+    if pmxcfs.content.isEmpty, pmxcfs.clusterID == nil {
+      pmxcfs.files.put(SimulatedPmxcfs.clusterID, Array("node\(node + 1)".utf8))
+    }
     updateCopy(node)
   }
 }

@@ -173,7 +173,7 @@ extension CopyNodeFiles: JobOrder {
 
 extension MakeStandalone: JobOrder {
   func perform(by worker: MachineWorker) throws -> Done {
-    try worker.separator.standAlone(keyPath)
+    try worker.separator.standAlone(keyPath, renewingClusterID: renewsClusterID)
     return Done()
   }
 }

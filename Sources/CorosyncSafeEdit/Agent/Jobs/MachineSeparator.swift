@@ -49,13 +49,13 @@ struct MachineSeparator {
     try files.synchronize(file)
   }
 
-  func standAlone(_ keyPath: String) throws {
+  func standAlone(_ keyPath: String, renewingClusterID: Bool) throws {
     guard !machine.report().isRunning else { throw NodeRefusal("corosync runs there") }
     // pve-cluster starts corosync even if that is disabled. Without its key, the node can't rejoin
     // after a reboot and replace the cluster's database with the one that is edited below.
     try setAside(FilePath(keyPath))
     do {
-      try editDatabase()
+      try editDatabase(removingClusterID: renewingClusterID)
     } catch {
       // The service must run again: a pmxcfs in local mode would keep its forced quorum, and
       // without any pmxcfs, ssh logins fail.
@@ -65,12 +65,10 @@ struct MachineSeparator {
     try startService()
   }
 
-  private func editDatabase() throws {
-    let pmxcfs = machine.separationFacts().pmxcfs
-    let standsAlone = pmxcfs?.standsAlone == true
-    let isInLocalMode = pmxcfs?.localProcess != nil
-    let isWritable = standsAlone || isInLocalMode
-    if !isWritable {
+  private func editDatabase(removingClusterID: Bool) throws {
+    // Even a pmxcfs that stands alone already lets nobody remove the cluster ID without `-l`.
+    let isInLocalMode = machine.separationFacts().pmxcfs?.localProcess != nil
+    if !isInLocalMode {
       try machine.perform(.stop, .pveCluster)
       try machine.perform(PmxcfsTask.startLocal)
     }
@@ -78,6 +76,9 @@ struct MachineSeparator {
     // duties. So these go first.
     for name in Self.clusterDuties { try setAside(Pmxcfs().root.appending(name)) }
     try setAside(Pmxcfs().sharedFile)
+    // The next start makes a new ID. This comes after corosync.conf, because a node that rejoined
+    // without an ID could make the whole cluster get a new one.
+    if removingClusterID { try files.removeIfPresent(Pmxcfs().clusterID) }
     try removeStateOfCorosync()
     try setAside(FilePath(QdeviceStatusReader.certificateFolder))
     try setAside(Pmxcfs().nodeCopy)

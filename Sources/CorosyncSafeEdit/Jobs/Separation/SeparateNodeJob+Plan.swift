@@ -166,8 +166,6 @@ extension SeparateNodeJob {
       facts: try SeparationPreflight(context).facts())
   }
 
-  private var isLastNode: Bool { others.isEmpty }
-
   private var shown: ShownPlan {
     let node = escaped(name)
     var shown = ShownPlan()
@@ -179,6 +177,9 @@ extension SeparateNodeJob {
       "\(node): disable corosync, and rename its files to *.removed",
       "\(node): keep a writable copy of /etc/pve, with the configuration of its guests\(secrets)",
     ]
+    if sharedClusterID != nil {
+      shown.changes.append("\(node): get a cluster ID of its own, for backup software")
+    }
     let setAside = [
       ("HA resources", facts.haResources), ("replication jobs", facts.replicationJobs),
     ]

@@ -156,7 +156,7 @@ struct RemoveNodeFromFile: JobStep {
   }
 }
 
-/// The step that gives the node a writable `/etc/pve` without `corosync.conf`.
+/// The step that gives the node a writable `/etc/pve` without `corosync.conf`, and its own ID.
 struct StandAlone: JobStepWithoutUndo {
   let job: SeparateNodeJob
   var title: String { "restart pmxcfs on \(escaped(job.name)) without a cluster" }
@@ -172,14 +172,18 @@ struct StandAlone: JobStepWithoutUndo {
       return hasNoFile && !state.isRunning && state[.pveCluster].isRunning
     }
     guard hasNoCorosync else { return false }
-    return try SeparationPreflight(context).facts().pmxcfs?.standsAlone == true
+    let facts = try SeparationPreflight(context).facts()
+    if let shared = job.sharedClusterID, facts.clusterID == shared { return false }
+    return facts.pmxcfs?.standsAlone == true
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
     // The services may be running again, if the node has rebooted since the earlier steps.
     try job.stop(SeparateNodeJob.services, context)
+    // The last node is still the same installation. The record of an earlier release has no ID.
+    let request = MakeStandalone(keyPath: job.keyPath, renewsClusterID: !job.isLastNode)
     do {
-      try context.perform(MakeStandalone(keyPath: job.keyPath), on: context.outsiders)
+      try context.perform(request, on: context.outsiders)
     } catch {
       let facts = try? SeparationPreflight(context).facts()
       guard let stopped = StoppedPmxcfs(of: job, facts) else { throw error }

@@ -33,6 +33,11 @@ struct SeparateNodeJob: Job {
   /// The services that stop on the node, in this order.
   static let services = SystemService.proxmoxHA + [.device, .corosync]
 
+  var isLastNode: Bool { others.isEmpty }
+
+  /// The ID that the node must not keep; nil if it is unknown, or if no other node has it.
+  var sharedClusterID: String? { isLastNode ? nil : facts.clusterID }
+
   var steps: [any JobStep] {
     var steps: [any JobStep] = [BackUpNode(job: self)]
     guard let before = contents.first, let after = contents.last else {

@@ -149,5 +149,8 @@ struct CopyNodeFiles: NodeRequest {
 struct MakeStandalone: NodeRequest {
   let keyPath: String
 
+  /// True if the node gives up the cluster's ID for one of its own.
+  let renewsClusterID: Bool
+
   var limit: Duration { SystemService.answerLimit * 3 }
 }
