@@ -30,14 +30,35 @@ extension KnownLogMessages {
         read-only here, and if HA is active the node is reset after a minute
       do: "systemctl status corosync" shows why; pmxcfs reconnects automatically once corosync is
         running
+    cmap_get * failed | cmap_iter_next failed
+      warning: corosync is running, but pmxcfs could not read a key, because of a reload or because
+        the file lacks it: its list of nodes may be outdated or incomplete
+      do: nothing if /etc/pve/.members lists all nodes; otherwise run "corosync-edit doctor"
+    could not confirm the * other nodes might have applied it
+      error: pmxcfs lost contact during a write, so the other nodes may have that change, even
+        while this node shows the old content
+      do: when "all data is up to date" follows, check the file that the line names; for
+        corosync.conf, run "corosync-edit doctor", because the daemons may not have loaded it
+    not sending messages while not joined to the CPG group
+      warning: pmxcfs is not in its CPG group, so writes to /etc/pve fail on this node, and no
+        node applies them
+      do: nothing if "all data is up to date" follows; otherwise run "corosync-edit doctor"
+    generating cluster ID | generated cluster ID
+      notice: pmxcfs creates /etc/pve/cluster-id, by which backup software tells installations
+        apart; this happens after an upgrade, and on a new or separated node
+      do: nothing
+    not generating a cluster ID
+      notice: /etc/pve/cluster-id is still missing, for the reason in the line; a cluster creates it
+        once more than half of its nodes are in sync
+      do: nothing while nodes are starting; otherwise "corosync-edit status" shows which are offline
     leaving CPG group
       critical: pmxcfs has lost its synchronization with the other nodes, because a write met a loss
         of quorum, or corosync stopped: /etc/pve is read-only here until pmxcfs has rejoined
       do: the lines before it say why; pmxcfs rejoins automatically, and "corosync-edit status"
         shows whether corosync is running and has quorum
     cpg_join failed | cpg_join retry | cpg_leave retry | cpg_dispatch retry | quorum_dispatch retry
-      error: pmxcfs can't join its CPG group again, usually since corosync has not yet released its
-        old connection
+      error: pmxcfs can't join its CPG group yet, usually because corosync is forming a membership,
+        or has not released the old connection
       do: wait a minute; if it persists run "systemctl restart pve-cluster" on this node: guests
         keep running; if corosync logs "Retransmit List", end the packet loss first
     cpg_send_message failed | cpg_send_message retry | cpg_send_message retried
@@ -72,11 +93,13 @@ extension KnownLogMessages {
       do: update this node to the version of the others
     serious internal error - stop cluster connection | dfsm_ | no dfsm_sync_info | wrong checksum
     unable to compute data checksum | received state for non-member
+    received empty state for member
     received duplicate state for member | received unknown | ignore sync request from wrong member
     failed to send | unable to select leader failed
     received write while not quorate - trigger resync | sending update inode failed
     can get inode data for inode | received short | received mailformed
     received log with wrong size | received log message with wrong size
+    received log with out of bounds entry position
     received unexpected | * received unexpected update message | unterminated string in log message
     cpg received verify | cant parse | unable to merge log files | internal error | memdb index
     wrong lock csum | log pointer is NULL
@@ -89,6 +112,7 @@ extension KnownLogMessages {
     init database failed | delete_inode | begin transaction failed | commit transaction failed
     rollback transaction failed | select returned error | chmod failed | memdb_open failed
     memdb_write failed | DB load failed | Failed to create file | Failed to change * of file
+    unable to store a cluster ID
     Failed to write file | Failed to close file | Failed to rename file | could not create directory
       critical: pmxcfs can't read or write its database below /var/lib/pve-cluster, or a file in
         /etc/corosync: the disk is full, read-only or broken
@@ -121,8 +145,10 @@ extension KnownLogMessages {
       error: two nodes have a guest with this VMID, and /etc/pve can show only one
       do: find both files with "ls /etc/pve/nodes/*/*/NUMBER.conf"; keep the one whose guest runs,
         and move the other out of /etc/pve
-    connection from bad user | qb_ipcs_
-      warning: a client of pmxcfs lacks permission, or has exited
+    connection from bad user | qb_ipcs_ | sending response for id | response for id * is too large
+    received request with invalid size
+      warning: a client of pmxcfs lacks permission, has exited, or made a request that can't be
+        answered
       do: nothing if it occurs only once
     RRD create error | RRD update error | RRDC update error
       warning: the RRD data for the graphs in the web interface was not written; nothing else is
@@ -148,7 +174,7 @@ extension KnownLogMessages {
       warning: another program or node held the lock on a file of /etc/pve for too long, or quorum
         is missing
       do: try again in two minutes, when a stale lock has expired
-    * client watchdog expired
+    * client watchdog expired | client (PID *) watchdog expired
       critical: the HA services did not update the watchdog in time, usually for lack of quorum:
         this node is reset within seconds
       do: when it is back, check the lines of corosync and "node lost quorum" in the minute before

@@ -3,9 +3,13 @@ extension KnownLogMessages {
   static let workloads = #"""
     == watchdog-mux
     exit watchdog-mux with active connections | client did not stop watchdog
-    disable watchdog updates
+    client (PID *) did not stop watchdog | disable watchdog updates
       critical: the HA services no longer feed the watchdog, and it resets this node within seconds
       do: when it is back, run "corosync-edit doctor --since 1h"
+    * watchdog was updated before expiring
+      warning: the HA services updated the watchdog with less than 10 s left, so this node was
+        almost reset, usually for lack of quorum
+      do: run "corosync-edit doctor --since 1h"
     == pve-ha-lrm pve-ha-crm
     lost lock 'ha_ | status change * => lost_agent_lock | status change * => lost_manager_lock
     unable to write lrm status file | lost lock 'ha_* - cfs lock update failed

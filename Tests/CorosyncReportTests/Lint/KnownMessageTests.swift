@@ -141,6 +141,24 @@ struct KnownMessageTests {
     ("warning: ring0_addr 'uno' for node 'uno' resolves to '10.0.0.1'", "a name in place of"),
     ("got lock request timeout", "held the lock"),
     ("corosync-qdevice[7]: Received server error 18. Disconnecting from server", "same name"),
+    (
+      "pmxcfs[9]: [confdb] crit: cmap_get nodelist.node.1.name failed CS_ERR_NOT_EXIST",
+      "is running"
+    ),
+    ("pmxcfs[9]: [confdb] crit: cmap_iter_next failed CS_ERR_TRY_AGAIN", "is running"),
+    (
+      "pmxcfs[9]: [dcdb] crit: could not confirm the mtime update of 'priv/lock/ha_agent_uno_lock', "
+        + "other nodes might have applied it", "may have that change"
+    ),
+    ("pmxcfs[9]: [dcdb] notice: not sending messages while not joined to the CPG group", "fail"),
+    ("pmxcfs[9]: [dcdb] notice: generating cluster ID abcdefghijklmnopqrst", "backup software"),
+    ("pmxcfs[9]: [main] notice: generated cluster ID abcdefghijklmnopqrst", "backup software"),
+    ("pmxcfs[9]: [dcdb] notice: not generating a cluster ID yet, too few nodes", "still missing"),
+    ("pmxcfs[9]: [main] crit: unable to store a cluster ID, starting without one - EIO", "disk"),
+    ("pmxcfs[9]: [dcdb] crit: received empty state for member 2/815", "resynchronizes"),
+    ("watchdog-mux[81]: client (PID 4711) watchdog was updated before expiring", "almost reset"),
+    ("watchdog-mux[81]: client (PID 4711) watchdog expired", "within seconds"),
+    ("watchdog-mux[81]: client (PID 4711) did not stop watchdog", "within seconds"),
     ("pmxcfs[9]: [database] crit: new index has version 0 - internal error", "config.db"),
   ]) func hasOneAnswer(line: String, word: String) {
     let found = DaemonMessage.find(line)
