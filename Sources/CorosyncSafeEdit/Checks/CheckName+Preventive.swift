@@ -7,6 +7,7 @@ extension CheckName {
   /// restore, a copy, a repair, the removal of lost nodes, or work that has begun.
   static let preventive = Set(Hazard.ID.preventive.map { CheckName($0) })
     .union([.addressNotPersistent, .csync2CopiesKey, .foreignCIB, .twoNodeWithoutFencing])
+    .union([.clusterNameOnDisk])
     .union(ofDeviceSetup.map { CheckName($0) })
     .union([CheckName(SeparationCheck.volumesUnknown)])
 

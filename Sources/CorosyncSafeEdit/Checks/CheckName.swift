@@ -40,6 +40,9 @@ extension CheckName {
   /// A node is left only with addresses that a reboot may remove.
   static let addressNotPersistent: CheckName = "address-not-persistent"
 
+  /// The cluster is renamed, but GFS2 or shared volume groups have stored its name.
+  static let clusterNameOnDisk: CheckName = "cluster-name-on-disk"
+
   /// csync2 would copy a new key to a host that is not a node.
   static let csync2CopiesKey: CheckName = "csync2-copies-key"
 

@@ -22,6 +22,11 @@ extension DLMState {
       kernel: files.lines(of: "/proc/sys/kernel/osrelease").joined())
   }
 
+  /// Returns true if dlm_controld runs, even without a lockspace.
+  static func isRunning(in files: WorkloadFileReader) -> Bool {
+    files.exists("/run/dlm_controld/dlm_controld.pid")
+  }
+
   static func lockspaces(in files: WorkloadFileReader) -> [String] {
     files.names(in: "/sys/kernel/dlm")
   }

@@ -22,6 +22,9 @@ package struct PacemakerFacts: Codable, Sendable, Hashable {
   /// The addresses that Pacemaker moves between the nodes.
   private var addresses: [String]?
 
+  /// The ids of the resources that run or use DLM; nil for none.
+  private(set) var dlmResources: [String]?
+
   /// The fencing timeouts that are set, in seconds by their names; nil if no CIB was read.
   private(set) var timeouts: [String: Int64]?
 
@@ -129,7 +132,8 @@ extension PacemakerFacts {
     var isBeforeResources = true
     var isInAddressResource = false
     var addresses: [String] = []
-    for element in PacemakerXMLElement.all(in: configuration) {
+    let elements = PacemakerXMLElement.all(in: configuration)
+    for element in elements {
       switch element.name {
       case "cib": version = CIBVersion(element)
       case "/nodes", "nodes/": isBeforeResources = false
@@ -150,6 +154,30 @@ extension PacemakerFacts {
       }
     }
     self.addresses = addresses
+    dlmResources = Self.dlmResources(among: elements)
+  }
+
+  /// Finds the daemons of DLM and of shared volume groups, those groups, and GFS2 file systems.
+  private static func dlmResources(among elements: [PacemakerXMLElement]) -> [String]? {
+    let agents: Set<String?> = ["clvm", "controld", "dlm", "lvmlockd"]
+    let parameters = ["fstype": "gfs2", "vg_access_mode": "lvmlockd"]
+    var resource: String?
+    var found: [String] = []
+    for element in elements {
+      let usesDLM: Bool
+      switch element.name {
+      case "primitive", "template":
+        resource = element["id"]
+        usesDLM = agents.contains(element["type"])
+      case "nvpair":
+        usesDLM = parameters.contains { name, value in
+          element["name"] == name && element["value"] == value
+        }
+      default: usesDLM = false
+      }
+      if usesDLM, let resource { found.append(resource) }
+    }
+    return found.isEmpty ? nil : found.uniqued()
   }
 
   private mutating func readTimeout(_ property: PacemakerXMLElement) {

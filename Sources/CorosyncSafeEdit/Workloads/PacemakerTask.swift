@@ -18,6 +18,10 @@ enum PacemakerTask: Codable, Hashable, Sendable {
   case restoreAttributes([PacemakerNodeAttribute])
   /// Print the ``PacemakerForecast`` as JSON, assuming that these nodes are in standby.
   case forecast(standby: [String])
+  /// Print the ``PacemakerFacts`` of the running CIB as JSON.
+  case readFacts
+  /// Set the cluster property `cluster-name`.
+  case setClusterName(String)
 
   /// Carries the request out, and returns its output; throws if it fails.
   func perform() throws -> [UInt8] {
@@ -40,6 +44,11 @@ enum PacemakerTask: Codable, Hashable, Sendable {
       return []
     case .forecast(let standby):
       return Array(try JSONEncoder().encode(PacemakerForecast.simulate(standby: standby)))
+    case .readFacts:
+      let facts = PacemakerFacts(isRunning: true, configuration: try PacemakerTool.queryCIB.run())
+      return Array(try JSONEncoder().encode(facts))
+    case .setClusterName(let name):
+      return try PacemakerTool.setClusterName(name).run()
     }
   }
 

@@ -20,6 +20,10 @@ struct PacemakerTool {
     PacemakerTool("crm_attribute", ["-n", "maintenance-mode"] + (isOn ? ["-v", "true"] : ["-D"]))
   }
 
+  static func setClusterName(_ name: String) -> PacemakerTool {
+    PacemakerTool("crm_attribute", ["-n", "cluster-name", "-v", name])
+  }
+
   static let listNodes = PacemakerTool("crm_node", ["--list"])
 
   static func forget(_ node: String) -> PacemakerTool {

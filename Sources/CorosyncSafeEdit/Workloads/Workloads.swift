@@ -30,8 +30,7 @@ package struct Workloads: Codable, Sendable, Hashable {
     let sbd = SBDSettings(in: files)
     var workloads = Workloads(
       watchdog: HAWatchdog(ProxmoxHAState(in: files), sbd), hasSBDDisk: sbd?.hasDisk == true,
-      lockspaces: DLMState.lockspaces(in: files))
-    if files.exists("/run/dlm_controld/dlm_controld.pid") { workloads.runsDLM = true }
+      lockspaces: DLMState.lockspaces(in: files), runsDLM: DLMState.isRunning(in: files))
     if PacemakerFacts.isRunning(in: files) != false {
       workloads.pacemaker = .here()
       if workloads.pacemaker == nil {

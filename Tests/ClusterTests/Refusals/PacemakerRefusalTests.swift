@@ -58,6 +58,32 @@ struct PacemakerRefusalTests {
     try lab.require("grep 'two_node: 1' /etc/corosync/corosync.conf")
   }
 
+  @Test func aNewNameIsRefusedWithGFS2AndReachesTheCIB() throws {
+    let lab = try LabCluster.withSSH(["--nodes", "2", "--pacemaker"])
+    defer { lab.takeDown() }
+    let resource = """
+      <primitive id="data" class="ocf" provider="heartbeat" type="Filesystem">
+      <meta_attributes id="meta"><nvpair id="role" name="target-role" value="Stopped"/>
+      </meta_attributes><instance_attributes id="parameters">
+      <nvpair id="type" name="fstype" value="gfs2"/><nvpair id="disk" name="device" value="/dev/a"/>
+      <nvpair id="place" name="directory" value="/srv/a"/></instance_attributes></primitive>
+      """
+    try lab.require(
+      "cibadmin -C -o resources -X '\(resource)' && crm_resource --wait && "
+        + "until grep -q gfs2 \(Self.cib); do sleep 0.2; done")
+    let rename = "set totem.cluster_name office --restart"
+    try lab.requireRefusal(of: rename, by: "cluster-name-on-disk")
+
+    let query = "crm_attribute -q -G -n cluster-name"
+    try lab.require("corosync-edit \(rename) --yes --force cluster-name-on-disk")
+    for node in ["uno", "dos"] { #expect(try lab.require(query, on: node) == "office\n") }
+
+    // A restore needs no override, and a restart of its own corrects the name too.
+    try lab.require("corosync-edit restore last --yes", prints: "-n cluster-name -v demo")
+    try lab.require("corosync-edit restart --if-needed --yes")
+    #expect(try lab.require(query) == "demo\n")
+  }
+
   @Test func aMachineWithANewerCIBIsNotAdded() throws {
     let lab = try LabCluster.withSSH(["--pacemaker"])
     defer { lab.takeDown() }

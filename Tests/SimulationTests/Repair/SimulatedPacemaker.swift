@@ -7,6 +7,7 @@ struct SimulatedPacemaker: Equatable {
   var isRunning = false
   var isEnabled = true
   var isInMaintenance = false
+  var clusterName = Site.clusterName
 
   /// True if it has had quorum since its start.
   var hadQuorum = false
@@ -45,7 +46,7 @@ extension World.State {
   func pacemakerFacts(on node: Int) -> PacemakerFacts? {
     guard let pacemaker = nodes[node].pacemaker else { return nil }
     var facts = PacemakerFacts(isRunning: pacemaker.isRunning, configuration: [])
-    facts.clusterName = Site.clusterName
+    facts.clusterName = pacemaker.clusterName
     for other in nodes.indices { facts.nodeNames[UInt32(other + 1)] = Site.name(of: other) }
     return facts
   }
@@ -86,6 +87,10 @@ extension World.State {
     case .forecast:
       let xml = "<revised_cluster_status>\n</revised_cluster_status>"
       return Array(try JSONEncoder().encode(PacemakerForecast(xml: Array(xml.utf8))))
+    case .readFacts: return Array(try JSONEncoder().encode(pacemakerFacts(on: node)))
+    case .setClusterName(let name):
+      for peer in pacemakerPeers(of: node) { nodes[peer].pacemaker?.clusterName = name }
+      return []
     case .settle, .forget, .listNodes, .restoreAttributes: return []
     }
   }

@@ -23,7 +23,7 @@ extension ChangeReview {
     let parts = [
       AddedNodeReview(change).review, RemovedNodeReview(change).review,
       RenamedNodeReview(change).review, DeviceReview(change).review, MovedLinkReview(change).review,
-      TwoNodeReview(change).review,
+      TwoNodeReview(change).review, RenamedClusterReview(change).review,
     ]
     self = parts.reduce(ChangeReview()) { $0.adding($1) }
     shown.afterwards.removeAll(where: \.items.isEmpty)

@@ -106,6 +106,15 @@ extension CheckDescription {
       a quorum device. Adding the second node only gets a note.
       """),
     CheckDescription(
+      "cluster-name-on-disk",
+      """
+      The change renames the cluster while DLM runs, or while Pacemaker has resources for DLM, GFS2 \
+      or shared volume groups, even stopped ones. GFS2 and shared volume groups store the cluster's \
+      name, and don't start under another one. Stop them before you override this. tunegfs2 changes \
+      the lock table of a GFS2, and lvmlockd(8) has the steps for a volume group, which begin \
+      before the rename.
+      """),
+    CheckDescription(
       "foreign-cib",
       """
       The machine of an added node has a CIB with a higher admin_epoch or epoch than the \

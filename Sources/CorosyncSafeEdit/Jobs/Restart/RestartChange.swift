@@ -14,6 +14,12 @@ struct RestartChange {
   /// The members that have started with ``new`` already.
   var restarted: [Participant] = []
 
+  /// The name that the restart gives the cluster; nil if it gets no new one.
+  var newClusterName: String? {
+    let name = new.totem.clusterName?.value
+    return name == old.totem.clusterName?.value ? nil : name
+  }
+
   func quorum(in state: ClusterState) -> RollingRestartQuorum {
     RollingRestartQuorum(
       from: old, to: new, reloadsFirst: reloadsFirst, restarted: Set(restarted.map(\.nodeID)),

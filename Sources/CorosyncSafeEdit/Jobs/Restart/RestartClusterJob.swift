@@ -35,6 +35,9 @@ struct RestartClusterJob: Job {
   /// The names of the nodes that don't get ``file``, because they are not members; nil for none.
   let leftOut: [String]?
 
+  /// The name that the restart gives the cluster; nil if it stays, or if Pacemaker does not run.
+  var nameForPacemaker: String?
+
   var stopsMembers: Bool { true }
 
   var steps: [any JobStep] {
@@ -49,7 +52,14 @@ struct RestartClusterJob: Job {
     ]
   }
 
-  var finalSteps: [any JobStep] { holdsResources ? [EndPacemakerMaintenance(job: self)] : [] }
+  var finalSteps: [any JobStep] {
+    var steps: [any JobStep] = []
+    if let nameForPacemaker {
+      steps.append(RenameClusterInPacemaker(job: self, name: nameForPacemaker))
+    }
+    if holdsResources { steps.append(EndPacemakerMaintenance(job: self)) }
+    return steps
+  }
 
   func warningsWithFewerMachines(_ context: JobContext) -> [String] {
     let isRolling = groups.allSatisfy { $0.count == 1 }

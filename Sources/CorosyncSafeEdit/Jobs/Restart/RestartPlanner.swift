@@ -196,8 +196,9 @@ struct RestartPlanner {
       shown.warn(["the cluster loses quorum in between"])
     }
     if holdsResources { shown.effects = [ShownPlan.heldResources] }
-    let job = try job(
+    var job = try job(
       groups: groups, file: file, formerFile: formerFile, holdsResources: holdsResources)
+    if preflight.pacemaker != nil { job.nameForPacemaker = change.newClusterName }
     if let absent = job.leftOut?.map({ escaped($0) }) {
       shown.warn(["only members get the new file; \(list(absent)) will be left out"])
     }
