@@ -81,11 +81,17 @@ struct ProxmoxDoctorTests {
     try lab.require("corosync-edit verify")
   }
 
-  /// On a host, the next write of pve-ha-lrm hangs in such a pmxcfs, and then lookups hang too.
+  /// In pmxcfs 9.1.6, the next write of pve-ha-lrm then hangs, and so do lookups.
+  ///
+  /// The versions that make a cluster ID fail that write at once.
   @Test(arguments: [false, true])
   func aPmxcfsThatHasLeftAfterAFullDiskIsRestarted(hasStatusWriter: Bool) throws {
     let lab = try LabCluster.withSSH([hasStatusWriter ? "--like-hosts" : "--pmxcfs"])
     defer { lab.takeDown() }
+    let failsWrites = try poll(within: .seconds(20)) {
+      try lab.run(["test", "-s", "/etc/pve/cluster-id"]).status == 0 ? true : nil
+    }
+    let isHung = hasStatusWriter && failsWrites == nil
     let disk = "/var/lib/pve-cluster"
     try lab.require(
       """
@@ -97,7 +103,7 @@ struct ProxmoxDoctorTests {
     try lab.require("head -c 90000 /dev/zero >/etc/pve/during", on: "dos")
     let hasLeft = "uno: pmxcfs has left the cluster"
     let hangs = "uno: pmxcfs does not respond"
-    let report = try lab.doctor(on: "dos", saying: hasStatusWriter ? hangs : hasLeft)
+    let report = try lab.doctor(on: "dos", saying: isHung ? hangs : hasLeft)
     try lab.require("rm \(disk)/filler")
     try lab.require("corosync-edit verify", on: "dos", status: 1, prints: hasLeft)
     try lab.followHints(of: report, on: "dos")

@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// Without ssh to tres, only the shared file is replaced, and uno's corosync dies during that write.
-@Suite(.serialized, .needsLab, .needsPmxcfs, .enabled(if: FaultyLibrary.isPossible, "needs clang"))
+@Suite(.needsLab, .needsPmxcfs, .enabled(if: FaultyLibrary.isPossible, "needs a C compiler"))
 struct UnconfirmedWriteTests {
   private static let hold = "/var/lib/holds/sharing-2"
   private static let pmxcfs = "$(cat /run/pve-cluster.pid)"
@@ -23,13 +23,11 @@ struct UnconfirmedWriteTests {
     let lab = try LabCluster.withSSH(["--pmxcfs"])
     defer { lab.takeDown() }
     try lab.ssh("stop", "tres")
-    try lab.require(
-      """
-      clang -shared -fPIC -o /run/holds.so '\(Repository.path("Tests/Lab/holds.c"))' &&
-      mkdir /var/lib/holds && echo 60000 >\(Self.hold)
-      """)
+    let library = try "\(lab.labFolder)/holds.so"
+    try #require(FaultyLibrary.build("Tests/Lab/holds.c", as: library))
+    try lab.require("mkdir /var/lib/holds && echo 60000 >\(Self.hold)")
     let set = ["corosync-edit", "set", "totem.token", "5000", "--yes"]
-    let change = try lab.start(["env", "LD_PRELOAD=/run/holds.so"] + set, on: "uno")
+    let change = try lab.start(["env", "LD_PRELOAD=\(library)"] + set, on: "uno")
     try loseAnswer(in: lab)
 
     let result = try change.wait()

@@ -75,13 +75,14 @@ struct PacemakerRefusalTests {
     try lab.requireRefusal(of: rename, by: "cluster-name-on-disk")
 
     let query = "crm_attribute -q -G -n cluster-name"
+    let former = try lab.require(query)
     try lab.require("corosync-edit \(rename) --yes --force cluster-name-on-disk")
     for node in ["uno", "dos"] { #expect(try lab.require(query, on: node) == "office\n") }
 
     // A restore needs no override, and a restart of its own corrects the name too.
-    try lab.require("corosync-edit restore last --yes", prints: "-n cluster-name -v demo")
+    try lab.require("corosync-edit restore last --yes", prints: "-n cluster-name -v \(former)")
     try lab.require("corosync-edit restart --if-needed --yes")
-    #expect(try lab.require(query) == "demo\n")
+    #expect(try lab.require(query) == former)
   }
 
   @Test func aMachineWithANewerCIBIsNotAdded() throws {

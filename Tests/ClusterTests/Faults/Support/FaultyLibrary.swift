@@ -20,13 +20,16 @@ struct FaultyLibrary {
   init?() {
     guard let folder = try? CommandFolder() else { return nil }
     self.folder = folder
-    let source = Repository.path("Tests/Lab/faults.c")
+    guard Self.build("Tests/Lab/faults.c", as: folder["faults.so"]) else { return nil }
+  }
+
+  /// Compiles a file of the repository to a shared library; returns true if that worked.
+  static func build(_ source: String, as library: String) -> Bool {
     // clang comes with Swift.
-    let isBuilt = ["clang", "cc"].contains { compiler in
-      let command = [compiler, "-shared", "-fPIC", "-o", folder["faults.so"], source]
+    ["clang", "cc"].contains { compiler in
+      let command = [compiler, "-shared", "-fPIC", "-o", library, Repository.path(source)]
       return (try? CommandProcess.run(command))?.status == 0
     }
-    if !isBuilt { return nil }
   }
 
   /// The words before a program in which the calls with these numbers fail, counted from 1.
