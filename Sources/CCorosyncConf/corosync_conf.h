@@ -78,7 +78,8 @@ typedef enum corosync_conf_status {
  * Makes a document from a copy of length bytes; bytes may be NULL if length is 0.
  *
  * Any content within the size limit is accepted: corosync_conf_lint finds its mistakes. release is the
- * version of corosync whose rules apply to the document, such as "3.1.7"; NULL for the newest.
+ * version of corosync whose rules apply to the document, such as "3.1.7"; NULL for "3.2.0+udpu",
+ * the newest one in the build that allows the most.
  */
 corosync_conf_status corosync_conf_parse(const void *bytes, size_t length, const char *release,
                                          corosync_conf_document **document,

@@ -105,8 +105,7 @@ def values(key):
     is_number = key["type"] != "str" and key["section"] != "uidgid"
     found = numbers(key) if is_number else list(TYPICAL.get(key["name"], []))
     for constraint in key.get("constraints", []):
-        if constraint.get("since") != "next":
-            found += allowed_values(key, constraint["values"])
+        found += allowed_values(key, constraint["values"])
     return dict.fromkeys(str(value) for value in found)
 
 

@@ -26,7 +26,7 @@ package struct ByRelease<Value: Sendable & Hashable>: Sendable, Hashable {
 
   /// The value in a version.
   package subscript(release: Release) -> Value {
-    later.last { $0.since <= release }?.value ?? original
+    later.last { $0.holds(in: release) }?.value ?? original
   }
 
   /// All values of the fact, oldest first; a value can occur twice.
@@ -41,6 +41,18 @@ package struct ByRelease<Value: Sendable & Hashable>: Sendable, Hashable {
 struct ValueSinceRelease<Value: Sendable>: Sendable {
   let since: Release
   let value: Value
+
+  /// True if builds that allow traffic without encryption keep the earlier value.
+  var isOfDefaultBuild = false
+
+  func holds(in release: Release) -> Bool {
+    since <= release && (!isOfDefaultBuild || release.build == .standard)
+  }
+
+  /// A change in the default build of 3.2.0.
+  static func inDefaultBuild(_ value: Value) -> Self {
+    Self(since: .firstWithBuilds, value: value, isOfDefaultBuild: true)
+  }
 
   /// A change in the release `major.minor.patch`.
   static func since(_ major: Int, _ minor: Int, _ patch: Int, _ value: Value) -> Self {

@@ -29,15 +29,13 @@ extension Catalogue {
 
     entry("transport", .string, "Network transport of the whole cluster.")
       .since(1, 3, 0)
-      .accepts(.words("knet"), since: .next, else: .refusedAtStart)
-      .accepts(
-        .words("knet", "udpu", "udp"), since: Release(3, 1, 0), before: .next, else: .refusedAtStart
-      )
+      .accepts(.words("knet"), since: .firstWithBuilds, liftedBy: .udpu, else: .refusedAtStart)
+      .accepts(.words("knet", "udpu", "udp"), since: Release(3, 1, 0), else: .refusedAtStart)
       .accepts(.words("knet", "udpu", "udp"), before: Release(3, 1, 0), else: .replacedByDefault)
       .defaults("udp", .since(3, 0, 0, .literal("knet")))
       .note(
         "Before 3.1.0 an unknown value silently selected the default. udp and udpu are documented "
-          + "as deprecated since 3.1.9, and are removed in the next version.")
+          + "as deprecated since 3.1.9, and since 3.2.0 need a build with --enable-udpu.")
 
     entry("ip_version", .string, "Address family used to resolve host names.")
       .since(2, 1, 1)
@@ -138,14 +136,8 @@ extension Catalogue {
     entry("crypto_cipher", .string, "Cipher used to encrypt cluster traffic.")
       .since(1, 99, 8)
       .accepts(
-        .words("none", "aes256", "aes192", "aes128"), since: Release(3, 0, 2), before: .next,
+        .words("none", "aes256", "aes192", "aes128"), since: Release(3, 0, 2),
         else: .refusedByParser
-      )
-      .accepts(
-        .words(
-          "none", "aes256", "aes192", "aes128", "aes-256-cbc", "aes-192-cbc", "aes-128-cbc",
-          "aes256-ctr", "aes192-ctr", "aes128-ctr", "aes-256-ctr", "aes-192-ctr", "aes-128-ctr"),
-        since: .next, else: .refusedByParser
       )
       .accepts(
         .words("none", "aes256", "aes192", "aes128", "3des"), before: Release(3, 0, 2),
@@ -153,12 +145,13 @@ extension Catalogue {
       )
       .defaults(
         to: .computed("none, but aes256 with secauth: on"),
-        .init(since: .next, value: .computed("aes256; secauth: off is refused"))
+        .inDefaultBuild(.computed("aes256; secauth: off is refused"))
       )
       .note(
         "Requires a crypto_hash other than none. Versions before 3.0.2 also accepted 3des. The "
-          + "next version also accepts the -cbc and -ctr names if its libknet lists them, but "
-          + "currently uses the default instead."
+          + "default build of 3.2.0 refuses none. Never use the names with -cbc or -ctr: 3.2.0 "
+          + "accepts those that its libknet lists, and then ignores them, which can mean no "
+          + "encryption."
       )
 
     entry("crypto_hash", .string, "HMAC hash used to authenticate cluster traffic.")
@@ -168,15 +161,17 @@ extension Catalogue {
       )
       .defaults(
         to: .computed("none, but sha256 with secauth: on"),
-        .init(since: .next, value: .computed("sha256; secauth: off is refused"))
+        .inDefaultBuild(.computed("sha256; secauth: off is refused"))
       )
-      .note("Can be set without a cipher. Traffic is then authenticated but not encrypted.")
+      .note(
+        "Can be set without a cipher. Traffic is then authenticated but not encrypted, except in "
+          + "the default build of 3.2.0, which adds aes256, and refuses none.")
 
     entry("secauth", .string, "Shorthand for crypto_cipher: aes256 and crypto_hash: sha256.")
       .since(1, 0, 0).since(3, 0, 2, "unknown in 2.99.0 to 3.0.1")
       .accepts(.words("on", "off"), else: .countsAs("off"))
       .defaults(
-        "on", .since(2, 99, 0, .literal("off")), .init(since: .next, value: .literal("on"))
+        "on", .since(2, 99, 0, .literal("off")), .inDefaultBuild(.literal("on"))
       )
       .note("An explicit crypto_cipher or crypto_hash overrides the value that it implies.")
       .source("totemconfig.c totem_get_crypto")

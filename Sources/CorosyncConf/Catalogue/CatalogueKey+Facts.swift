@@ -22,6 +22,9 @@ extension CatalogueKey {
     /// The first version to which the limit no longer applies; nil if it still does.
     package let before: Release?
 
+    /// The first kind of build that is free of the limit; nil if it applies to all.
+    package let liftedBy: Release.Build?
+
     /// The outcome for all other values.
     package let otherwise: Outcome
 
@@ -29,6 +32,7 @@ extension CatalogueKey {
     package func holds(in release: Release) -> Bool {
       if let since, release < since { return false }
       if let before, release >= before { return false }
+      if let liftedBy, release.build >= liftedBy { return false }
       return true
     }
   }

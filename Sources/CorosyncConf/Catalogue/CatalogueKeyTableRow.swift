@@ -69,13 +69,14 @@ extension CatalogueKeyTableRow {
   /// Adds a limit on the values, and the outcome for all other values.
   consuming func accepts(
     _ values: ValueSet, of list: KnetLibrary.List? = nil, on transports: [Transport]? = nil,
-    since: Release? = nil, before: Release? = nil, else otherwise: CatalogueKey.Outcome
+    since: Release? = nil, before: Release? = nil, liftedBy: Release.Build? = nil,
+    else otherwise: CatalogueKey.Outcome
   ) -> Self {
     with { row in
       row.constraints.append(
         CatalogueKey.Constraint(
           values: values, list: list, transportList: transports, since: since, before: before,
-          otherwise: otherwise))
+          liftedBy: liftedBy, otherwise: otherwise))
     }
   }
 
@@ -85,7 +86,8 @@ extension CatalogueKeyTableRow {
       row.constraints = row.constraints.map { constraint in
         CatalogueKey.Constraint(
           values: constraint.values, list: constraint.list, transportList: constraint.transportList,
-          since: constraint.since, before: constraint.before, otherwise: .unchecked)
+          since: constraint.since, before: constraint.before, liftedBy: constraint.liftedBy,
+          otherwise: .unchecked)
       }
     }
   }

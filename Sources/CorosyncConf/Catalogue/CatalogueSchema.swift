@@ -1,8 +1,9 @@
 /// The catalogue as data for other programs: its JSON is the file `Grammar/catalogue.json`.
 ///
 /// The top level has `format` (1; higher if the structure changes), `sections` and `keys`. The
-/// facts are those of the newest version. `earlier` lists older values, each with `before`, the
-/// first version that no longer had the value. Members without a value are left out.
+/// facts are those of the default build of the newest version. `earlier` lists older values, each
+/// with `before`, the first version that no longer had the value. Members without a value are left
+/// out.
 package struct CatalogueSchema: Sendable, Encodable {
   package func encode(to encoder: any Encoder) throws {
     let schema: JSONObject = [
@@ -103,6 +104,7 @@ extension CatalogueKey.Constraint {
     return [
       "values": values.schema, "transports": transports?.schema,
       "since": since?.description, "before": before?.description,
+      "liftedByBuildOption": liftedBy?.name,
       "otherwise": caseName(of: otherwise), "countsAs": word,
     ]
   }

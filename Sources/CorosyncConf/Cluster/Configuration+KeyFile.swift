@@ -13,6 +13,11 @@ extension Configuration {
   /// The whole path of the key file that a starting daemon reads; nil if it needs none.
   package var keyPath: String? { keyPath { nil } }
 
+  /// Returns the ``keyPath`` if a former configuration needed no key at all; otherwise nil.
+  package func keyPath(newAfter former: Configuration) -> String? {
+    former.totem.crypto.isOn ? nil : keyPath
+  }
+
   /// Returns the whole path of the key file in use; nil if the configuration needs none.
   ///
   /// `directory` returns the working directory of a running daemon; nil for ``stateDirectory``.

@@ -193,26 +193,3 @@ extension Configuration {
     return index.distinguish(index.sections(names), of: path, kind).map(\.description)
   }
 }
-
-extension Configuration {
-  /// The work to do before any node is upgraded to the next version of corosync, as one clause.
-  ///
-  /// Nil if an upgraded node can join the others without any change.
-  public var taskBeforeUpgrade: String? {
-    guard !projection.release.isAlwaysEncrypted, nodes.count > 1, let transport = totem.transport
-    else { return nil }
-    if transport != .knet {
-      return "switch to \"knet\" (corosync-edit convert) before upgrading a node to the next "
-        + "corosync, which has no \"\(transport.rawValue)\""
-    }
-    let crypto = totem.crypto
-    if crypto.effectiveCipher != "none", crypto.effectiveHash != "none" { return nil }
-    let isCipherOrHashNone = [crypto.cipher, crypto.hash].contains { $0?.value == "none" }
-    let isSecauthOff = crypto.secauth != nil && crypto.secauth?.value != "on"
-    let isRefused = isCipherOrHashNone || isSecauthOff
-    let effect =
-      isRefused ? "does not start with this file" : "always encrypts and would isolate that node"
-    return "before upgrading a node to the next corosync, which \(effect), copy one authkey to all "
-      + "nodes (corosync-keygen) and set \"crypto_cipher: aes256\" and \"crypto_hash: sha256\""
-  }
-}

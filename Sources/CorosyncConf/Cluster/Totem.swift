@@ -71,7 +71,7 @@ public final class Totem: Sendable {
   /// token.
   public let maxMessages: Sourced<UInt32>?
 
-  /// True for the next version of corosync, which has dropped udp and udpu.
+  /// True for a build of corosync without udp and udpu.
   private let hasOnlyKnet: Bool
 
   /// The transport; knet if the key is missing, nil if the version has no transport of that name.
@@ -87,7 +87,7 @@ public final class Totem: Sendable {
     configVersion = projection["totem.config_version"].uint64
     clusterName = projection["totem.cluster_name"].text
     transportName = projection["totem.transport"].text
-    hasOnlyKnet = projection.release.isAlwaysEncrypted
+    hasOnlyKnet = projection.release.hasOnlyKnet
     ipVersion = projection["totem.ip_version"].text
     linkMode = projection["totem.link_mode"].text
     netMTU = projection["totem.netmtu"].uint32

@@ -1,5 +1,5 @@
-/// Makes the daemons read their secret key from another key file, and switches encryption on if it
-/// is off.
+/// Makes the daemons read their secret key from another key file, and writes a cipher and a hash
+/// unless the file turns both on in every build.
 package struct UseKeyFile: EditOperation {
   /// The expected current value of `totem.keyfile`; nil if it is not set.
   private let former: String?
@@ -18,7 +18,7 @@ package struct UseKeyFile: EditOperation {
   /// Throws ``EditError`` if `totem.keyfile` no longer has the expected value, for example because
   /// somebody else has renewed the secret key.
   package func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
-    let crypto = Configuration(index.document).totem.crypto
+    let crypto = Configuration(index.document).read(by: .udpu).totem.crypto
     guard crypto.keyFile?.value == former else {
       throw .refused(
         "totem.keyfile was changed concurrently", instead: "another key renewal may be in progress")
@@ -32,8 +32,10 @@ package struct UseKeyFile: EditOperation {
         document = try UnsetKey(key).applied(to: document)
       }
     }
-    if !crypto.isOn {
+    if crypto.effectiveCipher == "none" {
       document = try SetKey("totem.crypto_cipher", to: "aes256").applied(to: document)
+    }
+    if crypto.effectiveHash == "none" {
       document = try SetKey("totem.crypto_hash", to: "sha256").applied(to: document)
     }
     return SourceEdit.difference(from: index.document.bytes, to: document.bytes)

@@ -3,7 +3,7 @@ enum CipherWithoutHashRule: Rule {
   static let stage = RuleStage.reload
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "Up to 3.1.10, a crypto_cipher while crypto_hash is none.",
+    finds: "A crypto_cipher while crypto_hash is none, except in the default build of 3.2.",
     why: "corosync refuses the file, at startup and on reload.",
     example: ExampleBuilder.with { $0.setTotem("crypto_hash", nil) },
     fix: "Set crypto_hash: sha256.",

@@ -14,8 +14,10 @@ enum TrafficReadableRule: Rule {
     guard isOnlyAuthenticated, let place = crypto.cipher ?? crypto.hash else { return [] }
     // A cipher that the parser refuses has its own finding.
     if crypto.cipher == nil, subject.hasValue(at: "totem.crypto_cipher") { return [] }
-    let refusal = crypto.cipher == nil ? "" : ", which the next corosync refuses"
+    let effect =
+      crypto.cipher == nil ? "and corosync 3.2 can't join it" : "which corosync 3.2 refuses"
     return oneFinding(
-      at: place.range, "the traffic is not encrypted\(refusal); set \"crypto_cipher: aes256\"")
+      at: place.range,
+      "traffic is not encrypted, \(effect) by default; \(UpgradeTask.addCipher.instruction)")
   }
 }

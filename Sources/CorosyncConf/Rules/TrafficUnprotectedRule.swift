@@ -3,12 +3,12 @@ enum TrafficUnprotectedRule: Rule {
   static let explanation = RuleExplanation(
     finds: "A cluster of several nodes with knet that is neither encrypted nor authenticated, "
       + "which is the default.",
-    why: "Any host that can send packets to the nodes can join or disrupt the cluster. The next "
-      + "version does not start if the file says \"none\" or \"off\". If the keys are not set, "
-      + "that version encrypts, and an upgraded node can't join the others.",
+    why: "Any host that can send packets to the nodes can join or disrupt the cluster. The default "
+      + "build of corosync 3.2 does not start if the file says \"none\" or \"off\". If the keys are "
+      + "not set, that build encrypts, and an upgraded node can't join the others.",
     example: ExampleBuilder.with { $0.removeCrypto() },
-    fix: "Generate an authkey with corosync-keygen, copy it to all nodes, and set crypto_cipher: "
-      + "aes256 and crypto_hash: sha256.",
+    fix: "On a running cluster, run \"corosync-edit key renew\". For a new one, set crypto_cipher: "
+      + "aes256 and crypto_hash: sha256, and copy one authkey (corosync-keygen) to all nodes.",
     source: "corosync.conf(5)")
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
@@ -19,12 +19,10 @@ enum TrafficUnprotectedRule: Rule {
     if hasKeySettings || isRefused(subject) { return [] }
     guard subject.configuration.taskBeforeUpgrade != nil else { return [] }
     let written = crypto.cipher ?? crypto.hash ?? crypto.secauth
-    let effect =
-      written != nil ? "which the next corosync refuses" : "and the next corosync can't join it"
+    let effect = written != nil ? "which corosync 3.2 refuses" : "and corosync 3.2 can't join it"
     return oneFinding(
       at: written?.range ?? subject.place(ofSection: "totem"),
-      "traffic is unprotected, \(effect); copy one authkey to all nodes, set "
-        + "\"crypto_cipher: aes256\", \"crypto_hash: sha256\"")
+      "traffic is unprotected, \(effect) by default; \(UpgradeTask.renewKey.instruction)")
   }
 
   /// Returns true if the file asks for a cipher or hash that the daemon does not know, which

@@ -3,7 +3,9 @@ enum TransportUnknownRule: Rule {
   static let stage = RuleStage.test
   static let repair = RuleRepair.changesMap
   static let explanation = RuleExplanation(
-    finds: "A transport that corosync does not know; for the next version, also udp and udpu.",
+    finds:
+      "A transport that corosync does not know; since 3.2.0 also udp and udpu, unless corosync "
+      + "was built with --enable-udpu.",
     why: "corosync does not start. A running daemon ignores the change, so the error appears only "
       + "at the next restart. Before 3.1.0 an unknown value silently selected the default.",
     example: ExampleBuilder.with { $0.setTotem("transport", "knt") },
@@ -14,6 +16,12 @@ enum TransportUnknownRule: Rule {
     guard let name = subject.totem.transportName, subject.totem.transport == nil,
       subject.release >= Release(3, 1, 0)
     else { return [] }
+    if let transport = Transport(rawValue: name.value) {
+      return oneFinding(
+        at: name.range,
+        "this build has no transport \"\(transport.rawValue)\"; before upgrading, "
+          + UpgradeTask.convert(from: transport).instruction)
+    }
     let known = Catalogue.key("transport", inSection: "totem")
     let words = known?.meantValues(in: subject.release).words ?? []
     let choices = words.count > 1 ? "one of \(quoted(words))" : quoted(words)

@@ -55,7 +55,10 @@ public struct Document: Sendable {
   }
 
   /// Parses another content of the same file.
-  package func withContent(_ bytes: [UInt8]) -> Document {
+  package func withContent(_ bytes: [UInt8]) -> Document { withContent(bytes, release: release) }
+
+  /// Parses a content of the same file by the rules of another release.
+  package func withContent(_ bytes: [UInt8], release: Release) -> Document {
     var document = Document(bytes, release: release)
     document.isOfProxmox = isOfProxmox
     document.profile = profile

@@ -88,9 +88,11 @@ extension KnownLogMessages {
       do: use one of the listed models on all nodes, or install libknet's plugin package
       rules: unknown-word
     Invalid cipher type | Invalid hash type
-      critical: totem.crypto_cipher or totem.crypto_hash has an invalid value
-      do: use one of the listed values, the same on all nodes
-      rules: unknown-word
+      critical: totem.crypto_cipher or totem.crypto_hash has an invalid value; the default build of
+        corosync 3.2 refuses "none"
+      do: use one of the listed values, the same on all nodes. After an upgrade, run "corosync-edit
+        key renew" on a member; "corosync-edit doctor" has the steps
+      rules: unknown-word, encryption-off
     Invalid compression model. Should be
       critical: the local libknet does not provide the model, and "none" is also refused although it
         is documented
@@ -148,24 +150,26 @@ extension KnownLogMessages {
       critical: the state directory is missing or not accessible, and corosync exits with status 16
       do: create /var/lib/corosync, or the directory set in system.state_dir
     Invalid transport type. Should be
-      critical: totem.transport has an invalid value
-      do: use knet, or remove the key: it is the default
+      critical: totem.transport has an invalid value; the default build of corosync 3.2 has neither
+        udp nor udpu
+      do: use knet, which is the default. After an upgrade, the cluster needs "corosync-edit convert
+        --in-place --restart"; "corosync-edit doctor" has the steps
       rules: transport-unknown
     crypto_cipher requires crypto_hash with value other than none
       critical: encryption without authentication is refused
       do: set crypto_hash, such as sha256
       rules: cipher-without-hash
     corosync is compiled to require enabled encryption
-      critical: this build refuses traffic without encryption
-      do: for a new cluster, set crypto_cipher and crypto_hash. In an existing one, a node that
-        encrypts alone is isolated, so downgrade this node, enable encryption on all nodes, then
-        upgrade
+      critical: this build refuses traffic without encryption, as corosync 3.2 does by default
+      do: run "corosync-edit key renew" on a member; "corosync-edit doctor" has the steps. For a new
+        cluster, set crypto_cipher and crypto_hash
+      rules: encryption-off
     Could not open *: | Could only read * bits of minimum | Could not read *:
     can't load private key | key is too long
       critical: encryption is on, and this node's key file is missing, too short (fewer than 128
-        bytes) or not readable
-      do: copy the key file from another node, with mode 0400. Generate a key with corosync-keygen
-        only for a new cluster, and copy it to all nodes
+        bytes) or not readable. The default build of corosync 3.2 always needs a key
+      do: copy the key file from another node, with mode 0400. If the other nodes don't encrypt, run
+        "corosync-edit key renew" on one of them. Use corosync-keygen only for a new cluster
     totem.link_mode is too long | The Knet link mode "*" specified is invalid
       critical: link_mode has an invalid value
       do: use passive, active or rr

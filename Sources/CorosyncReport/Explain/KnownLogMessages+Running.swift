@@ -239,6 +239,10 @@ extension KnownLogMessages {
       error: so many clients are connected that corosync has run out of file descriptors, and
         refuses new connections
       do: "ss -xp" names the programs with open sockets; restart the one that has far too many
+    discarded unknown message 4 for service 5
+      notice: a node with corosync 3.2 has sent details of its quorum device, which this older
+        version does not read
+      do: nothing; the message ends when all nodes are upgraded
     lib_init_fn failed, disconnecting | qb_ipcs_event_send | event_send retuned
     * cs_ipcs_msg_process() ( | * can't mcast to group | discarded unknown message * for service
     Unknown node -> we will not deliver message
@@ -269,9 +273,10 @@ extension KnownLogMessages {
     PK11_DigestFinal (decrypt) failed | PK11_CreateContext (decrypt) failed | Unable to decrypt:
     Unable to finalize decrypt
       error: a packet could not be decrypted or authenticated: the sender has a different key,
-        different encryption or none, or belongs to another cluster
+        different encryption or none, or belongs to another cluster. Unlike 3.1, the default build
+        of corosync 3.2 encrypts even if the file does not ask for it
       do: compare "sha256sum /etc/corosync/authkey" and the crypto keys of the totem section on all
-        nodes; "corosync-edit verify" does so, too
+        nodes; "corosync-edit verify" does so, too. After an upgrade, run "corosync-edit doctor"
     socket() failed | setsockopt(SO_REUSEADDR) failed | Could not set non-blocking operation on
     Unable to bind the socket to | Unable to bind UDP unicast socket | bind token socket failed
     setting broadcast option failed | join ipv* multicast group failed

@@ -31,6 +31,7 @@ extension KnownLogMessages {
       error: corosync runs without a quorum provider, so it counts no votes
       do: run "corosync-edit set quorum.provider corosync_votequorum --restart"
     Errors in applying config, corosync.conf might not match the running system
+    Errors in appying config, corosync.conf might not match the running system
     Unable to reload corosync configuration | One or more nodes failed to reload the Corosync
     Unable to set corosync config
       error: at least one node did not get the new file, or refused to load it

@@ -279,7 +279,20 @@ public struct LintOptions: Sendable {
   public var daemonOnly = false
 
   /// The corosync version that the files are for.
-  public var release = Release.newest
+  ///
+  /// For the profile of Proxmox VE, a default build is replaced with the one that it ships.
+  public var release: Release {
+    get { releaseOfLiveFile ?? namedRelease.shipped(by: rules.profile) }
+    set {
+      namedRelease = newValue
+      releaseOfLiveFile = nil
+    }
+  }
+
+  private var namedRelease = Release.newest
+
+  /// The release that is known to read the files, whatever the profile; setting ``release`` ends it.
+  package var releaseOfLiveFile: Release?
 
   /// Facts and choices beyond the file that the rules take into account.
   public var rules = RuleOptions()

@@ -110,11 +110,12 @@ struct DiagnosisStages {
 
   /// Returns the links that a node can't use because of a cause.
   ///
-  /// A cause without a link blocks all links if the user has to fix it by hand, and otherwise none.
+  /// A cause without a link blocks all links if the user has to fix it by hand, or if it is
+  /// the node's build, and otherwise none.
   private func links(blockedBy cause: Cause) -> [LinkNumber] {
     guard cause.has(.blocksJoin), cause.kind != .changeUnfinished else { return [] }
     if let link = cause.link { return [link] }
-    return cause.isOutside ? links : []
+    return cause.isOutside || cause.kind == .buildConflict ? links : []
   }
 
   /// Returns the links that have to move, and on which a machine no longer has its old address.

@@ -93,8 +93,16 @@ package struct NewcomerPreflight {
     add("other-key", "it has a different key file", "rename that file: \(machine.line(move))")
   }
 
+  /// Adds the finding that the machine's corosync can't join the members that run a file.
+  mutating func addBuildConflict(with file: Configuration) {
+    let conflict = BuildConflict(
+      of: machine.report.installedRelease, with: file, besides: file.document.release.build)
+    if let conflict { findings.append(conflict.objection(on: name, to: file)) }
+  }
+
   /// Adds what the machine lacks to start with a file.
   private mutating func addRequirements(of file: Configuration) {
+    addBuildConflict(with: file)
     let plugins = machine.report.missingPlugins(for: file).filter { !forced.overrides($0) }
     findings += plugins.map { $0.on(name) }
     guard let log = file.logging.settings.logFile?.value,

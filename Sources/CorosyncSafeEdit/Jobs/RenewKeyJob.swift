@@ -155,7 +155,10 @@ extension RenewKeyJob {
       } else {
         ["replace the authkey, without downtime"]
       }
-    if !live.totem.crypto.isOn { shown.changes.append("enable encryption with aes256 and sha256") }
+    if live.totem.crypto.effectiveCipher == "none" {
+      let hash = Configuration(ofClusterNode: job.contents[2]).totem.crypto.effectiveHash
+      shown.changes.append("enable encryption with aes256 and \(hash)")
+    }
     if !isResumed { shown.warn(try checkHazards(of: job, live, state, context)) }
     let ofCsync2 = csync2Objections(of: states, in: live)
     if !isResumed { try context.refuse(ofCsync2) }
@@ -164,8 +167,12 @@ extension RenewKeyJob {
     shown.warn(leftWithoutKey.map(\.note))
     // The first step gives the usual key file to members that have another one.
     let haveSameKey = Set(states.map(\.state.keys)).count == 1
+    // An installed corosync that always encrypts refuses any test with the present file.
+    let isUpgraded =
+      live.upgradeTask != nil
+      && states.contains { $0.state.installedRelease?.isAlwaysEncrypted == true }
     return JobPlan(
-      job: job, shown: shown, rehearsal: haveSameKey ? .emptyChange : .none,
+      job: job, shown: shown, rehearsal: haveSameKey && !isUpgraded ? .emptyChange : .none,
       recipients: recipients.map(\.node.label), isPastReturn: isResumed)
   }
 
@@ -221,11 +228,10 @@ extension RenewKeyJob {
 
   /// Returns the objection of a hazard that asks for a stop of all nodes, which a renewal can't make.
   private static func advisingCipher(_ hazard: Hazard, isOfProxmox: Bool) -> Objection {
-    let command: ShellCommand = "corosync-edit set totem.crypto_cipher aes256 --restart"
     let advice =
       isOfProxmox
       ? "first set totem.crypto_cipher, while corosync is stopped on all nodes"
-      : "enable encryption first: \(here: command)"
+      : "enable encryption first: \(here: UpgradeTask.addCipher.command)"
     return Objection(forcedBy: hazard.id, hazard.message, advice: advice)
   }
 
@@ -241,7 +247,8 @@ extension RenewKeyJob {
     }
     guard live.totem.transport == .knet else {
       throw .impossible(
-        "only knet encrypts traffic", instead: "convert to knet first: corosync-edit convert")
+        "only knet encrypts traffic",
+        instead: "convert to knet first: \(here: UpgradeTask.convert(from: .udpu).command)")
     }
     try editor.refuseDuringSeries()
     try editor.refuseUnloadedEdit()

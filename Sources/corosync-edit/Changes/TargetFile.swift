@@ -27,6 +27,9 @@ final class TargetFile: Sendable {
   /// The running daemon that uses the file; nil if there is none.
   var cluster: (any ClusterRuntime)? { live.cluster }
 
+  /// True if corosync is stopped on this machine, and will read the file when it starts.
+  var isFileOfStoppedDaemon: Bool { live.isFileOfStoppedDaemon }
+
   /// The reason why there is no ``cluster``, as one clause; nil if there is one.
   var reasonForNoCluster: String? { live.reasonForNoCluster }
 
@@ -53,13 +56,13 @@ final class TargetFile: Sendable {
     } catch {
       throw Self.explained(error, of: files, state: state, isForChange: change != nil)
     }
-    release = files.target.corosync ?? live.release()
     if let change, let file = files.file, !live.isLiveFile {
       profile = change.profile(of: file, console)
     } else {
       profile = nil
       if change?.profile != nil { console.complain("warning: --for is ignored for the live file") }
     }
+    release = (files.target.corosync ?? live.release()).shipped(by: profile)
     // The content is read only to refuse a file that is unreadable or too large.
     try InputReader.withinLimit(try live.store.read().bytes, of: path)
   }

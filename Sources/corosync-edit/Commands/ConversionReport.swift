@@ -4,6 +4,7 @@ import CorosyncReport
 /// The changes of a conversion and the next steps, as text and as JSON.
 struct ConversionReport {
   let conversion: Conversion
+  let old: Document
   let new: Document
   let file: String
 
@@ -28,7 +29,24 @@ struct ConversionReport {
   /// The next steps in their order; empty if nothing changed.
   private var steps: [String] {
     if conversion.changes.isEmpty { return [] }
-    return wasForKnet ? Self.stepsWithKnet : stepsWithStop
+    guard wasForKnet else { return stepsWithStop }
+    guard let task = Configuration(old).upgradeTask, Configuration(new).upgradeTask == nil else {
+      return Self.stepsWithKnet
+    }
+    let preparation = stepForKey.map { "\($0), and " } ?? ""
+    return [
+      "if the cluster is running, enable encryption there first: \(task.command)",
+      "otherwise \(preparation)put the new file in place on every node",
+    ]
+  }
+
+  /// Nil if the new file needs no key file.
+  private var stepForKey: String? {
+    let crypto = Configuration(new).totem.crypto
+    guard conversion.needsKey, crypto.key == nil else { return nil }
+    let key = crypto.keyFile?.value ?? Configuration.usualKeyPath
+    return "install the same key, of 128 bytes or more, as \(redacted(key)) on every node "
+      + "(corosync-keygen generates one)"
   }
 
   private static let stepsWithKnet = [
@@ -39,17 +57,12 @@ struct ConversionReport {
   private var stepsWithStop: [String] {
     let configuration = Configuration(new)
     let ports = configuration.links.map { String(configuration.port(of: $0)) }
-    let key = configuration.totem.crypto.keyFile?.value ?? Configuration.usualKeyPath
     let noun = ports.count == 1 ? "port" : "ports"
     var preparations = [
       "install corosync 3 on every node, and open UDP \(noun) "
         + "\(ports.joined(separator: ", ")) between all nodes"
     ]
-    if conversion.needsKey, configuration.totem.crypto.key == nil {
-      preparations.append(
-        "install the same key, of 128 bytes or more, as \(redacted(key)) on every node "
-          + "(corosync-keygen generates one)")
-    }
+    if let stepForKey { preparations.append(stepForKey) }
     return preparations + [
       "stop the resources and Pacemaker, and any other corosync clients, on all nodes",
       "stop corosync on all nodes: nodes with the old transport and the new one don't see each other",

@@ -10,7 +10,8 @@ struct ConvertCommand: CommandWithOutputOptions {
     discussion: """
       Prints the new file, the reason for each change, and the steps to take on the cluster. A \
       reload can't change the transport, so corosync must be stopped on all nodes. On a member, \
-      --in-place --restart does that, while Pacemaker's resources keep running.
+      --in-place --restart does that, while Pacemaker's resources keep running. For the \
+      default build of corosync 3.2, the new file always encrypts, and --in-place provides the key.
 
         corosync-edit convert corosync.conf --name 10.0.0.1=uno \\
           --name 10.0.0.2=dos -o new.conf
@@ -56,36 +57,62 @@ struct ConvertCommand: CommandWithOutputOptions {
     let target = inPlace ? try TargetFile(files, console, for: change) : nil
     let path = target?.path ?? files.path
     let bytes = try InputReader.read(path)
-    let release = target?.release ?? files.target.release
-    var document = Document(bytes, release: release)
-    document.profile = profile(of: target)
-    let old = DocumentIndex(document)
     let runsKnet = try ClusterStateReader.runsKnet(path)
+    let profile = profile(of: target)
+    let frontEnd = target.map { ChangeFrontEnd($0, change) }
+    let release =
+      try frontEnd.map { try self.release(for: $0, runsKnet: runsKnet) }
+      ?? files.target.release.shipped(by: profile)
+    var document = Document(bytes, release: release)
+    document.profile = profile
+    let old = DocumentIndex(document)
     let operation = try operation(runsKnet: runsKnet)
     let (conversion, new) = try convert(old, by: operation, path: path)
 
     let hasChanges = !conversion.changes.isEmpty
     // A file needs no new transport if it names knet, or if the corosync that uses it runs knet.
     let namesKnet = Configuration(old.document).totem.transportName?.value == "knet"
-    let changesTransport = hasChanges && !namesKnet && !runsKnet
+    let wasForKnet = namesKnet || conversion.onlyEncrypts
+    let changesTransport = hasChanges && !wasForKnet && !runsKnet
     if changesTransport { try refuseReload(target) }
     let report = ConversionReport(
-      conversion: conversion, new: new, file: path, wasForKnet: namesKnet,
+      conversion: conversion, old: document, new: new, file: path, wasForKnet: wasForKnet,
       isDryRun: change.dryRun)
-    if let target {
-      // The cluster has to stop for a new transport, and with --restart this command does that.
-      let leavesStepsToUser = !namesKnet && !change.restart
-      console.note(leavesStepsToUser ? report.lines : report.changeLines)
-      var frontEnd = ChangeFrontEnd(target, change)
-      frontEnd.action = "Convert the file"
-      try frontEnd.run(.candidate(new.bytes, base: bytes))
-      return
-    }
+    if let frontEnd { return try convertInPlace(report, with: frontEnd) }
     let findings = RuleSet.standard.check(
       Configuration(new), options: RuleOptions(profile: document.profile))
     try refuseErrors(findings, new, InputReader.name(of: path))
     try write(new, report)
     if hasChanges, console.format == .text { showWarnings(among: findings, new) }
+  }
+
+  /// Returns the release that will start with the converted file.
+  private func release(for frontEnd: ChangeFrontEnd, runsKnet: Bool) throws -> Release {
+    let target = frontEnd.target
+    guard target.cluster != nil, !runsKnet, target.files.target.corosync == nil else {
+      return target.release
+    }
+    return target.release.with(try frontEnd.editor.strictestInstalledBuild())
+  }
+
+  private func convertInPlace(_ report: ConversionReport, with frontEnd: ChangeFrontEnd) throws {
+    var frontEnd = frontEnd
+    // An upgrade has left this node unable to start; a repair can do the rest.
+    let followsUpgrade =
+      frontEnd.target.isFileOfStoppedDaemon && report.new.release.isAlwaysEncrypted
+      && !report.conversion.changes.isEmpty
+    // The cluster has to stop for a new transport, and with --restart this command does that.
+    let leavesStepsToUser = !report.wasForKnet && !change.restart && !followsUpgrade
+    console.note(leavesStepsToUser ? report.lines : report.changeLines)
+    frontEnd.action = "Convert the file"
+    try frontEnd.run(.candidate(report.new.bytes, base: report.old.bytes))
+    guard followsUpgrade, !change.dryRun else { return }
+    if let path = try frontEnd.editor.createMissingKeyFile() {
+      console.note("written to \(redacted(path)): a new key")
+    }
+    console.note(
+      "hint: to copy the file and the key to the other nodes, and start the cluster: "
+        + "\(here: "corosync-edit doctor --fix")")
   }
 
   /// Returns the changes and the new file; if there is none, shows why and throws the exit code.

@@ -98,8 +98,12 @@ struct InputFileListOptions: ParsableArguments {
 struct ReleaseOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
-      "Use the rules of this corosync version, such as 3.1.7 or next.",
-      discussion: "Default: the running or installed one, else the newest.",
+      "Use the rules of this corosync version, such as 3.1.7, 3.2.0 or next.",
+      discussion: """
+        3.2.0 is the default build, which always encrypts and has only knet. 3.2.0+unencrypted \
+        allows plain traffic, and 3.2.0+udpu also udp and udpu. Default: the running or installed \
+        one, else 3.2.0+udpu.
+        """,
       valueName: "version"))
   var corosync: Release?
 
@@ -127,9 +131,7 @@ extension Release {
   func warnIfTooNew(_ console: Console) {
     guard self > .newest, self != .next else { return }
     console.complain(
-      "warning: corosync \(self) is unknown, so the rules of \(Release.newest) apply; for those of "
-        + "the development version, which always encrypts and has only knet, use \"\(Release.next)\""
-    )
+      "warning: corosync \(self) is unknown, so the rules of \(Release.newest.with(build)) apply")
   }
 }
 

@@ -135,7 +135,7 @@ struct FieldMistakeTests {
   @Test func theNextReleaseLeavesANodeAlone() {
     let text = ExampleBuilder.with { $0.removeCrypto() }
     #expect(findings(text).map(\.rule) == ["traffic-unprotected"])
-    #expect(findings(text).first?.message.contains("the next corosync can't join it") == true)
+    #expect(findings(text).first?.message.contains("corosync 3.2 can't join it") == true)
     let next = { (text: String) in
       RuleSet.standard.check(configuration(text, release: .next)).map(\.rule)
     }

@@ -168,7 +168,8 @@ struct ReleaseTests {
   @Test(arguments: [
     ("3.1.7", "3.1.7"), ("3.1.7-1+deb12u2", "3.1.7"), ("3.1", "3.1.0"), ("3", "3.0.0"),
     ("3.1.10.4", "3.1.10"), ("2.4.5rc1", "2.4.5"), ("3.1.x", "3.1.0"),
-    ("next", "next"),
+    ("next", "next"), ("3.2", "3.2.0"), ("3.2.0-1", "3.2.0"), ("3.2.0-pve1", "3.2.0+udpu"),
+    ("3.2.1+unencrypted", "3.2.1+unencrypted"), ("3.2+udpu", "3.2.0+udpu"), ("3.1.9+udpu", "3.1.9"),
   ])
   func textsOfPackagesAreRead(_ text: String, _ release: String) {
     #expect(Release(text)?.description == release)

@@ -26,7 +26,7 @@ struct DoctorTests {
         isQuorate: isQuorate ?? (members.count > 1)),
       diskFault: nil, needsSudo: false)
     let diagnostics = MachineDiagnostics(
-      time: 1000, release: "3.1.7", manager: .systemd, installer: "apt",
+      time: 1000, manager: .systemd, installer: "apt",
       firewall: nil,
       services: ["corosync": SystemdUnitState(load: "loaded", active: "active", file: "enabled")],
       interfaces: [

@@ -137,7 +137,7 @@ enum KeysPage {
     let head = """
       # All keys
 
-      These are the keys of `corosync.conf` in corosync \(Release.newest). `corosync-edit explain KEY` shows more, also for other
+      These are the keys of `corosync.conf` in corosync \(Release.newest.number). `corosync-edit explain KEY` shows more, also for other
       versions with `--corosync`. This page is generated from the program.
 
       """

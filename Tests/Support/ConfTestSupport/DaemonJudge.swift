@@ -35,6 +35,11 @@ enum DaemonJudge {
   /// The results of `corosync -t` for the files, in their order.
   static func test(_ files: [[UInt8]]) throws -> [Outcome] { try judge(files, script: testScript) }
 
+  /// The same for the corosync in the `sbin` of a folder.
+  static func test(_ files: [[UInt8]], withCorosyncIn folder: String) throws -> [Outcome] {
+    try judge(files, script: "export PATH='\(folder)/sbin':$PATH\n\(testScript)")
+  }
+
   /// The results of starting the daemon on the files, in their order; status 0 if it runs.
   static func start(_ files: [[UInt8]]) throws -> [Outcome] {
     try judge(files, script: startScript, tellsQuorum: true)

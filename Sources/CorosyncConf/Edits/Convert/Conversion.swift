@@ -13,13 +13,18 @@ public struct Conversion: Sendable, Hashable {
   /// key.
   public let needsKey: Bool
 
+  /// True if the file uses knet by default, and lacks only encryption.
+  package let onlyEncrypts: Bool
+
   /// Creates a result, with its changes in the order of the file's lines.
   init(
-    edits: [SourceEdit], changes: [ConversionChange], needsKey: Bool, reasonForNone: String? = nil
+    edits: [SourceEdit], changes: [ConversionChange], needsKey: Bool, reasonForNone: String? = nil,
+    onlyEncrypts: Bool = false
   ) {
     self.edits = edits
     self.changes = changes.sorted { ($0.line ?? .max) < ($1.line ?? .max) }
     self.needsKey = needsKey
+    self.onlyEncrypts = onlyEncrypts
     self.reasonForNone = reasonForNone
   }
 }

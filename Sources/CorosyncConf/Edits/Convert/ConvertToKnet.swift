@@ -3,6 +3,9 @@
 /// Every node, address and comment stays. Details that knet needs and the file doesn't have are not
 /// guessed: the names of nodes with several links, and the nodes if there is no list of them. A
 /// file that already uses knet by default, without a key `transport`, stays as it is.
+///
+/// If the document's release always encrypts, the result turns encryption on, also for such a file,
+/// unless a daemon runs it.
 public struct ConvertToKnet: EditOperation {
   /// The names of nodes, by one of their addresses as written in the file.
   public let names: [String: String]
@@ -45,10 +48,10 @@ public struct ConvertToKnet: EditOperation {
     let typos = ConversionTypoCorrector(in: index)
     let corrected = DocumentIndex(typos.corrected)
     if let evidence = evidenceAsWritten ?? AlreadyKnetEvidence(corrected, runsKnet: runsKnet) {
-      return try emptyConversion(because: evidence)
+      return try conversion(ofKnet: index, because: evidence)
     }
     if !OldReleaseDetector.findsSigns(in: corrected) {
-      return try emptyConversion(because: .nothingOlder)
+      return try conversion(ofKnet: index, because: .nothingOlder)
     }
 
     let converted = try convert(corrected, evidence: nil)
@@ -68,16 +71,27 @@ public struct ConvertToKnet: EditOperation {
     AlreadyKnetEvidence(index, runsKnet: false) == nil && OldReleaseDetector.findsSigns(in: index)
   }
 
-  /// Returns an empty conversion, for a file that already uses knet by default.
-  private func emptyConversion(because evidence: AlreadyKnetEvidence) throws(EditError)
-    -> Conversion
+  private func mustEncrypt(_ index: DocumentIndex) -> Bool {
+    index.document.release.isAlwaysEncrypted && !runsKnet
+  }
+
+  /// Converts a file that already uses knet by default, which at most needs encryption.
+  private func conversion(ofKnet index: DocumentIndex, because evidence: AlreadyKnetEvidence)
+    throws(EditError) -> Conversion
   {
     guard names.isEmpty, nodes.isEmpty else {
       throw .notConvertible([
         EditAdvice.editNodesInstead.following("nothing to convert: \(evidence.reason)")
       ])
     }
-    return Conversion(edits: [], changes: [], needsKey: false, reasonForNone: evidence.reason)
+    guard mustEncrypt(index), Configuration(index.document).upgradeTask != nil else {
+      return Conversion(edits: [], changes: [], needsKey: false, reasonForNone: evidence.reason)
+    }
+    var draft = KnetConversionBuilder(index, namesKnet: true)
+    let needsKey = draft.convertCrypto(mustEncrypt: true)
+    return Conversion(
+      edits: draft.edits, changes: draft.changes, needsKey: needsKey,
+      reasonForNone: draft.changes.isEmpty ? evidence.reason : nil, onlyEncrypts: true)
   }
 
   /// Converts a file; `evidence` is nil unless the file has `transport: knet` already.
@@ -89,7 +103,7 @@ public struct ConvertToKnet: EditOperation {
     let interfaces = draft.convertInterfaces()
     let linkCount = draft.convertNodes(interfaces, self)
     draft.convertTotem(linkCount: linkCount)
-    let needsKey = draft.convertCrypto()
+    let needsKey = draft.convertCrypto(mustEncrypt: mustEncrypt(index))
     draft.removeLegacySections()
     draft.convertQuorum()
     if !draft.obstacles.isEmpty { throw .notConvertible(draft.obstacles) }

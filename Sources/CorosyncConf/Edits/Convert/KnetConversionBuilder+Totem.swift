@@ -101,8 +101,9 @@ extension KnetConversionBuilder {
 
   /// Writes the file's encryption settings as `crypto_cipher` and `crypto_hash`.
   ///
-  /// Returns true if traffic is encrypted or authenticated.
-  mutating func convertCrypto() -> Bool {
+  /// With `mustEncrypt`, encryption is turned on if it is off. Returns true if traffic is encrypted
+  /// or authenticated.
+  mutating func convertCrypto(mustEncrypt: Bool) -> Bool {
     let sections = index.sections("totem")
     guard let totem = sections.last else { return false }
     let secauthLines = lines(of: "secauth", in: sections)
@@ -114,6 +115,17 @@ extension KnetConversionBuilder {
     if let line = cipherLines.last { cipher = value(ofLine: line) }
     if let line = hashLines.last { hash = value(ofLine: line) }
 
+    let turnsOn = mustEncrypt && cipher == "none"
+    if turnsOn {
+      cipher = "aes256"
+      if let line = cipherLines.last { set(line: line, to: cipher, Self.reasonToEncrypt) }
+    }
+    if mustEncrypt {
+      for line in cipherLines.dropLast() + hashLines.dropLast() where value(ofLine: line) == "none"
+      {
+        remove(line: line, Self.reasonToEncrypt)
+      }
+    }
     if cipher == "3des", let line = cipherLines.last {
       cipher = "aes256"
       set(line: line, to: cipher, "corosync 3 has no 3des")
@@ -123,7 +135,7 @@ extension KnetConversionBuilder {
       if let line = hashLines.last { set(line: line, to: hash, "a cipher requires a hash") }
     }
 
-    if namesKnet {
+    if namesKnet, !turnsOn {
       // `secauth` keeps its meaning and stays, so only a hash that the cipher needs is added.
       if hashLines.isEmpty, hash != configuration.totem.crypto.effectiveHash {
         note("added \"crypto_hash: \(hash)\"", at: nil, "a cipher requires a hash")
@@ -134,9 +146,17 @@ extension KnetConversionBuilder {
       var added: [KeyValue] = []
       if cipherLines.isEmpty { added.append(("crypto_cipher", cipher)) }
       if hashLines.isEmpty { added.append(("crypto_hash", hash)) }
-      replace(secauthLines, with: added, in: totem)
+      let reason = turnsOn ? Self.reasonToEncrypt : reasonToKeep(secauth: secauthLines.last)
+      replace(secauthLines, with: added, in: totem, because: reason)
     }
     return cipher != "none" || hash != "none"
+  }
+
+  private static let reasonToEncrypt = "the default build of corosync 3.2 always encrypts"
+
+  private func reasonToKeep(secauth line: Int?) -> String {
+    guard let line else { return "1.x and 2.x encrypted by default, corosync 3 does not" }
+    return "what \"secauth: \(redacted(value(ofLine: line)))\" meant in 1.x and 2.x"
   }
 
   /// Returns true if `secauth`, written or by default, turned encryption on before the conversion.
@@ -150,7 +170,9 @@ extension KnetConversionBuilder {
   }
 
   /// Replaces the lines of `secauth` with `keys`, which name the cipher and the hash.
-  private mutating func replace(_ secauthLines: [Int], with keys: [KeyValue], in totem: Int) {
+  private mutating func replace(
+    _ secauthLines: [Int], with keys: [KeyValue], in totem: Int, because reason: String
+  ) {
     // The keys take the place of the last `secauth`; without one, they are added to the section.
     for line in secauthLines {
       remove(
@@ -159,12 +181,6 @@ extension KnetConversionBuilder {
     }
     if keys.isEmpty { return }
     if secauthLines.isEmpty { insert(keys, inSection: totem) }
-    let reason =
-      if let line = secauthLines.last {
-        "what \"secauth: \(redacted(value(ofLine: line)))\" meant in 1.x and 2.x"
-      } else {
-        "1.x and 2.x encrypted by default, corosync 3 does not"
-      }
     note("added \(Self.text(of: keys))", at: nil, reason)
   }
 

@@ -3,6 +3,8 @@
 /// A `line` or `section` is an index into the lines or sections of the ``document``.
 struct KnetConversionBuilder {
   let index: DocumentIndex
+
+  /// The meaning of the file to a build that allows all transports, and traffic without encryption.
   let configuration: Configuration
   private(set) var edits: [SourceEdit] = []
   private(set) var changes: [ConversionChange] = []
@@ -21,7 +23,7 @@ struct KnetConversionBuilder {
   init(_ index: DocumentIndex, namesKnet: Bool) {
     self.index = index
     self.namesKnet = namesKnet
-    configuration = Configuration(index.document)
+    configuration = Configuration(index.document).read(by: .udpu)
   }
 
   /// Returns a name or a value from the file in quotes, for a message.

@@ -153,9 +153,9 @@ extension Configuration {
   /// The path for a key that a member has sent.
   ///
   /// A member sends a key only if its corosync uses one. If the file needs none by the rules of
-  /// this release, that corosync may be newer, so the file is read by the rules of the next
-  /// release.
+  /// this release, that corosync may be newer, so the file is read as a build that always
+  /// encrypts reads it.
   fileprivate var pathForReceivedKey: String? {
-    keyPath ?? Configuration(Document(document.bytes, release: .next)).keyPath
+    keyPath ?? read(by: .standard).keyPath
   }
 }

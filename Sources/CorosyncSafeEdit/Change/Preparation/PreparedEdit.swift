@@ -112,10 +112,17 @@ public struct PreparedEdit: Sendable {
   /// The change without the objections that don't apply if all nodes are stopped for it.
   var whileStopped: PreparedEdit {
     var edit = self
-    // A hazard without a remedy is in the new file itself; all others come from the reload.
-    edit.objections.hazards.removeAll { $0.remedy != nil }
+    edit.objections.hazards.removeAll(where: isAvoidedByStopOfAll)
     edit.delivery = .whileStopped
     return edit
+  }
+
+  /// Returns true if a hazard does not arise if all nodes are stopped for the change.
+  func isAvoidedByStopOfAll(_ hazard: Hazard) -> Bool {
+    // The restart provides the key for encryption that it turns on.
+    if hazard.id == .keyFileUnusable, candidate.keyPath(newAfter: live) != nil { return true }
+    // A hazard without a remedy is in the new file itself; all others come from the reload.
+    return hazard.remedy != nil
   }
 
   /// The change without a prediction of its reload, because all daemons start anew with it.

@@ -70,7 +70,7 @@ struct EditRemarks {
       if hazard.id.isAddedMistake { continue }
       if edit.isForNextStart, !hazard.concernsStart { continue }
       if hazard.isRemovedBySteps, edit.takesLinkSteps { continue }
-      if hazard.remedy != nil, edit.delivery.stopsAllNodes { continue }
+      if edit.delivery.stopsAllNodes, edit.isAvoidedByStopOfAll(hazard) { continue }
       if Hazard.ID.avoidedByRestart.contains(hazard.id), edit.restarts.shown != nil { continue }
       let isAvoided = Hazard.ID.avoidedByOwnSteps.contains(hazard.id) && !edit.steps.isEmpty
       // The checks have a warning about it.

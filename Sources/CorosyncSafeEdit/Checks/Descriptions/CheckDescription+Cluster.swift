@@ -223,6 +223,13 @@ extension CheckDescription {
   /// The remaining checks that nothing overrides.
   static let preconditions: [CheckDescription] = [
     CheckDescription(
+      "build-conflict",
+      """
+      The corosync that is installed on a node would not start with the file, or would use another \
+      encryption than the other nodes. The default build of corosync 3.2 always encrypts, and has \
+      only knet. Run "key renew" first, after "convert --in-place --restart" for udp and udpu.
+      """),
+    CheckDescription(
       "corosync-missing",
       "corosync is not installed on the new node. Install its package there."),
     CheckDescription(

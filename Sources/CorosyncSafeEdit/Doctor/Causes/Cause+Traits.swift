@@ -67,6 +67,7 @@ extension Cause.Kind {
     case .addressTaken: [.blocksJoin, .explainsStop, .ofAddress, .symptomOfMove]
     case .machineAway: [.blocksJoin, .ofUnaskedMachine]
     case .corosyncUnsupported: [.blocksJoin, .preventsStart]
+    case .buildConflict: [.blocksJoin, .explainsStop]
     case .corosyncNotAsked, .corosyncStopped: [.blocksJoin]
     case .corosyncMissing, .pluginMissing, .serviceMasked, .serviceSkipped, .folderMissing,
       .folderReadOnly, .diskFull:
@@ -135,7 +136,7 @@ extension Cause.Kind {
     case .linkHalfMoved, .linksShareNIC, .bondDiscouraged, .bondDegraded, .addressTransient: []
     case .runningFileLost: [.explainsShortfall]
     case .restartNeeded, .deviceLeftOver, .pacemakerInMaintenance, .csync2HostNotNode,
-      .csync2HostMissing:
+      .csync2HostMissing, .upgradeUnprepared:
       [.shared]
     case .pingTimersOutdated: [.shared, .symptomOfMove]
     }

@@ -50,6 +50,9 @@ struct Consequence: Sendable {
     // The rules by which files and daemons are judged are those of corosync 3.
     .init({ $0.kind != .corosyncUnsupported }, of: kind(.corosyncUnsupported), .sameMachine),
 
+    // A node that an upgrade keeps out is one of the missing votes.
+    .init(trait(.costsQuorum), of: kind(.buildConflict), .anywhere),
+
     // corosync needs files in /dev/shm for each client.
     .init(kind(.corosyncNotAsked), of: kind(.diskFull, .folderReadOnly), .sameMachine),
 

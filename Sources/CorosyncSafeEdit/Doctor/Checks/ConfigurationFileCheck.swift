@@ -49,7 +49,7 @@ enum ConfigurationFileCheck: MachineCheck {
     }
     let isExplained =
       !findings.isEmpty || hasBadNames || machine.hasOtherKey || KeyFileCheck.fault(machine) != nil
-      || WritableFolderCheck.check(machine).hasProblems
+      || machine.hasBuildConflict || WritableFolderCheck.check(machine).hasProblems
     if !isExplained, let refusal = machine.diagnostics?.refusal {
       let reason = refusal.isEmpty ? "" : ": \(escaped(refusal))"
       let message = "corosync refuses \(machine.own) file\(reason)"

@@ -25,9 +25,9 @@ extension InstallationCheck {
 }
 
 extension MachineState {
-  /// The installed release if it is corosync 2 or older; nil otherwise, and without diagnostics.
+  /// The installed release if it is corosync 2 or older; otherwise nil.
   var unsupportedRelease: Release? {
-    guard let release = diagnostics.value?.release.flatMap({ Release($0) }) else { return nil }
+    guard let release = installedRelease else { return nil }
     return release.isBeforeKnet ? release : nil
   }
 }

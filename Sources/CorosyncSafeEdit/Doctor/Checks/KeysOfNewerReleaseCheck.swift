@@ -5,10 +5,9 @@ enum KeysOfNewerReleaseCheck: MachineCheck {
   static let subject = "release"
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
-    guard let file = machine.configuration, let text = machine.diagnostics?.release,
-      let own = Release(text)
+    guard let file = machine.configuration, let own = machine.state.installedRelease
     else { return .skipped }
-    let newest = machine.others.compactMap { $0.diagnostics?.release.flatMap { Release($0) } }.max()
+    let newest = machine.others.compactMap(\.state.installedRelease).max()
     guard let newest, newest > own else { return .sound }
     func unknown(_ release: Release) -> [Diagnostic] {
       RuleSet.standard.only(["key-newer-than-release"])

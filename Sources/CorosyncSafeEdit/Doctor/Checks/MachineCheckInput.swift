@@ -47,6 +47,12 @@ struct MachineCheckInput {
   /// The chosen file, or else the machine's own; nil if there is neither.
   let configuration: Configuration?
 
+  /// The builds of corosync in the cluster; nil if they all make the same of that file.
+  let builds: ClusterBuilds?
+
+  /// True if the installed corosync can't use that file as the cluster does, as ``BuildCheck`` says.
+  let hasBuildConflict: Bool
+
   /// The machine's node in this file; nil if it has none.
   let node: Node?
 
@@ -120,7 +126,13 @@ struct MachineCheckInput {
     }
     hasOtherFile = chosen.map { $0.document.bytes != machine.state.bytes } ?? false
 
-    let release = machine.diagnostics?.release.flatMap { Release($0) } ?? .newest
+    builds =
+      target != nil
+      ? plan.builds
+      : machine.file.flatMap { ClusterBuilds(survey, file: $0, working: nil, startsCold: false) }
+    hasBuildConflict = builds?.conflictAtStart(of: machine.state) != nil
+    let installed = state.installedRelease ?? .newest
+    let release = hasBuildConflict ? installed.with(.udpu) : installed
     configuration = hasOtherFile ? chosen : state.configuration(for: release)
     let log = configuration.flatMap { DaemonLogReader.file($0.logging.settings)?.string }
     unwritableLog = machine.facts.unwritableLogs.first { $0 == log }

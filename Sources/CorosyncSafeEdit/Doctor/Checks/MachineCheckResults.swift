@@ -11,7 +11,7 @@ package struct MachineCheckResults: Sendable {
     ProxmoxCheck.self, DeviceCheck.self, QuorumCheck.self, PacemakerCheck.self, ClockCheck.self,
     MTUCheck.self, KeysOfNewerReleaseCheck.self, PendingRestartCheck.self,
     FixedMTUCheck.self, PmxcfsNameCheck.self, Csync2Check.self, PluginCheck.self,
-    PingTimerCheck.self,
+    PingTimerCheck.self, BuildCheck.self,
   ]
 
   /// The problems with their consequences, the most important first; empty if there are none.

@@ -61,6 +61,17 @@ enum Cure: Sendable, Hashable {
   case moveToUnknownAddress(node: String, link: LinkNumber, mayAllHaveMoved: Bool)
   case convertToKnet(isSplit: Bool)
 
+  // MARK: Upgrades
+
+  /// The whole cluster gets ready for the corosync that is installed.
+  case prepareUpgrade(UpgradeTask, on: CommandPlace)
+
+  /// The members do that without a node that has been upgraded too early.
+  case catchUpWithUpgrade(UpgradeTask, on: CommandPlace, isOfProxmox: Bool, hasPacemaker: Bool)
+
+  /// No partition can do that, so one stopped node gets a file from which a repair can start.
+  case convertStoppedNode(on: CommandPlace, besidesRunning: Bool)
+
   // MARK: Daemons
 
   case reload(on: CommandPlace)

@@ -30,6 +30,12 @@ enum CureAdvisor {
       moving(node, on: link, orAllNodes: mayAllHaveMoved)
     case .convertToKnet(let isSplit): [converting(isSplit: isSplit)]
 
+    case .prepareUpgrade(let task, let place): [step(for: task, as: .setting).on(place)]
+    case .catchUpWithUpgrade(let task, let place, let isOfProxmox, let hasPacemaker):
+      [catchingUp(with: task, isOfProxmox: isOfProxmox, hasPacemaker: hasPacemaker).on(place)]
+    case .convertStoppedNode(let place, let besidesRunning):
+      [convertingStoppedNode(besidesRunning: besidesRunning).on(place)]
+
     case .reload(let place): [AdvisedStep(.setting, "corosync-edit reload").on(place)]
     case .restart(let restart, let place): [step(for: restart).on(place)]
 
@@ -92,6 +98,40 @@ enum CureAdvisor {
     guard isSplit else { return step }
     return step.forcing(.quorum, risk: "the cluster is changed without quorum")
       .forcing(.members, risk: "only this node is converted; doctor then repairs the others")
+  }
+
+  // MARK: Upgrades
+
+  private static func step(for task: UpgradeTask, as work: AdvisedStep.Work) -> AdvisedStep {
+    let step = AdvisedStep(work, task.command)
+    return task == .renewKey ? step : step.restarting(.allAtOnce)
+  }
+
+  private static func catchingUp(with task: UpgradeTask, isOfProxmox: Bool, hasPacemaker: Bool)
+    -> AdvisedStep
+  {
+    let leftOut = "the upgraded node misses the change, until doctor --fix brings it back"
+    guard case .convert = task else {
+      var renewal = step(for: .renewKey, as: .standalone)
+      if isOfProxmox { renewal = renewal.forcing(.members, risk: leftOut) }
+      guard task == .addCipher else { return renewal }
+      // The usual restart of all members would leave Pacemaker waiting for the absent node.
+      let risk = "if the change fails, its rollback can split the cluster until corosync restarts"
+      return renewal.overriding([Objection(forcedBy: Hazard.ID.hashWithoutCipher, risk, advice: "")]
+      )
+    }
+    let conversion = step(for: task, as: .standalone).forcing(.members, risk: leftOut)
+    guard hasPacemaker else { return conversion }
+    let fencing = Objection(
+      forcedBy: Workloads.CheckID.pacemakerUnsettled,
+      "Pacemaker stays in maintenance mode until that node is back, because it would fence it",
+      advice: "install corosync 3.1 there again, and run doctor")
+    return conversion.overriding([fencing])
+  }
+
+  private static func convertingStoppedNode(besidesRunning: Bool) -> AdvisedStep {
+    let command: ShellCommand = "corosync-edit convert --in-place"
+    return AdvisedStep(.standalone, command.appending(besidesRunning ? ["--here"] : []))
   }
 
   // MARK: Daemons

@@ -37,9 +37,20 @@ struct DaemonPlanner {
   /// The machines that the repair may touch.
   let machines: [SurveyedMachine]
 
+  /// The builds of corosync; nil if they all make the same of the file.
+  let builds: ClusterBuilds?
+
   private var file: Configuration { target.file }
 
   func decision(for machine: SurveyedMachine) -> Decision {
+    let decision = decision(whateverIsInstalledOn: machine)
+    guard case .restart(let objections) = decision,
+      let conflict = builds?.conflictAtStart(of: machine.state)
+    else { return decision }
+    return .restart(objections + [conflict.objection(on: machine.label, to: file)])
+  }
+
+  private func decision(whateverIsInstalledOn machine: SurveyedMachine) -> Decision {
     guard let running = machine.running else { return decision(forStopped: machine) }
     if goal.startsCold { return .restart() }
     if target.hasMember(machine) { return decision(forMember: machine, running) }
@@ -77,6 +88,7 @@ struct DaemonPlanner {
 
     let hasRivalQuorum = machine.isQuorate
     if !machine.runs(file) || hasRivalQuorum { return .restart() }
+    if builds?.conflictWhileRunning(of: machine.state) != nil { return .restart() }
     let seesAllNodes = machine.memberIDs.count >= file.nodes.count
     if machine.facts.usesOldAddresses, !seesAllNodes { return .restart() }
     return usesOtherKey(machine) ? .restart() : .keep

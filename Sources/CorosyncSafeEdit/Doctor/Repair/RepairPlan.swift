@@ -89,6 +89,9 @@ package struct RepairPlan: Sendable {
   /// The machine whose key file the others get; nil if the cluster has none.
   var keyHolder: String?
 
+  /// The builds of corosync; nil if they all make the same of the chosen file.
+  var builds: ClusterBuilds?
+
   /// The machines that have steps.
   var machines: [MachineSteps] = []
 

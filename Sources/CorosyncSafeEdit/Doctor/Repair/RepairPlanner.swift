@@ -82,7 +82,12 @@ struct RepairPlanner {
   }
 
   /// Plans the steps, unless a node has to be asked first or the user has to choose the key.
-  private mutating func chooseKeyAndPlanSteps(for target: RepairTarget) {
+  private mutating func chooseKeyAndPlanSteps(for chosen: RepairTarget) {
+    var target = chosen
+    plan.builds = ClusterBuilds(
+      survey, file: target.file, working: target.working, startsCold: goal.startsCold)
+    // The build of the machines that will run decides if the file needs a key.
+    if let builds = plan.builds { target.file = builds.file }
     var keys = KeyChoice.candidates(for: target, in: survey)
     if let (member, cause) = survey.memberThatMustBeAsked(for: target, keys.first) {
       plan.obstacles[member] = cause
@@ -116,7 +121,8 @@ struct RepairPlanner {
   // MARK: The steps
 
   private mutating func planSteps(towards chosen: RepairTarget, _ key: KeyChoice?) {
-    let repairable = RepairableMachines(survey, target: chosen, key: key, forced: goal.forced)
+    let repairable = RepairableMachines(
+      survey, target: chosen, key: key, builds: plan.builds, forced: goal.forced)
     // The machines get `target`. Their present files are compared with `chosen`, whose
     // config_version is not raised.
     let target = finalTarget(from: chosen)
@@ -127,7 +133,7 @@ struct RepairPlanner {
 
     let daemons = DaemonPlanner(
       survey: survey, contents: running, target: target, key: key, goal: goal,
-      machines: repairable.machines)
+      machines: repairable.machines, builds: plan.builds)
     let steps = MachineStepPlanner(daemons: daemons, isSplitBrain: isSplitBrain)
     steps.addSteps(to: &plan)
     for machine in repairable.waiting {

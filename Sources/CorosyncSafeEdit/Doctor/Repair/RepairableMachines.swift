@@ -23,7 +23,10 @@ struct RepairableMachines {
 
   private var file: Configuration { target.file }
 
-  init(_ survey: Survey, target: RepairTarget, key: KeyChoice?, forced: Set<CheckName>) {
+  init(
+    _ survey: Survey, target: RepairTarget, key: KeyChoice?, builds: ClusterBuilds?,
+    forced: Set<CheckName>
+  ) {
     self.target = target
     self.key = key
     if target.working == nil, !forced.contains(.members) {
@@ -33,7 +36,7 @@ struct RepairableMachines {
     for machine in survey.machines {
       if let cause = survey.removal(concerning: machine) ?? machine.exclusion(from: target, key) {
         exclusions[machine.label] = cause
-      } else if !canRun(on: machine) {
+      } else if !canRun(on: machine) || builds?.leavesOut(machine) == true {
         let isNode = machine.state.fileFault == nil && machine.node(in: file) != nil
         if isNode { waiting.append(machine) }
       } else if let cause = obstacle(on: machine) ?? uncertainty(about: machine) {

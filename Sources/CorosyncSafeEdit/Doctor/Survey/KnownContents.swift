@@ -34,16 +34,20 @@ struct KnownContents {
     machines = survey.possibleNodes
     let sample = machines.first { $0.kinship == .own }?.configurations.first
     self.sample = sample
-    let release = machines.compactMap { $0.diagnostics?.release.flatMap { Release($0) } }.max()
+    let release = machines.compactMap(\.state.installedRelease).max()
     var copies: [(holder: String, file: Configuration)] = []
     for machine in machines {
       if let file = machine.file { copies.append((machine.label, file)) }
       if let file = machine.sharedFile { copies.append((machine.label, file)) }
     }
     var contents: [Content] = []
-    for file in copies.map(\.file).uniqued(on: \.document.bytes) {
-      guard file.isUsable(with: release), file.mayBeOfCluster(of: sample) else { continue }
-      let alike = copies.filter { $0.file.document.bytes == file.document.bytes }
+    for bytes in copies.map(\.file.document.bytes).uniqued() {
+      let alike = copies.filter { $0.file.document.bytes == bytes }
+      // A content counts if the build of any holder starts with it.
+      let readings = alike.map(\.file).uniqued(on: \.document.release)
+      guard let file = readings.first(where: { $0.isUsable(with: release) }),
+        file.mayBeOfCluster(of: sample)
+      else { continue }
       contents.append(Content(file: file, holders: alike.map(\.holder)))
     }
     ofFiles = contents.sorted { $0.precedes($1) }

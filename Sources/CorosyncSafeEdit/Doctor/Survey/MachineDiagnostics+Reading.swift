@@ -89,7 +89,7 @@ extension MachineDiagnostics {
     let installer = ["apt", "dnf", "zypper"].first { isInstalled($0) }
     let hasLockFile = exists("/run/corosync.pid")
     var diagnostics = MachineDiagnostics(
-      time: 0, release: Release.installed()?.description, manager: .here, installer: installer,
+      time: 0, manager: .here, installer: installer,
       firewall: .here, services: services, interfaces: NetworkInterface.all(), names: names,
       process: process, isStopped: isStopped, folderFaults: FolderFault.all(for: file),
       portHolders: [],

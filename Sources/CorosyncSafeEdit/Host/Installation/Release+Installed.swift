@@ -12,7 +12,12 @@ extension Release {
   ///
   /// The daemon's program may be outside `PATH`, or replaced by an upgrade.
   package static func ofThisMachine(running daemon: LocalDaemonProcess? = nil) -> Release {
-    daemon.flatMap { of(program: "/proc/\($0.processID)/exe") } ?? installed() ?? .newest
+    daemon.flatMap(running) ?? installed() ?? .newest
+  }
+
+  /// Returns the release of a running daemon; nil if its program can't be read.
+  static func running(_ daemon: LocalDaemonProcess) -> Release? {
+    of(program: "/proc/\(daemon.processID)/exe")
   }
 
   private static func of(program: String) -> Release? {
@@ -25,10 +30,6 @@ extension Release {
   ///
   /// Nil if no string, or more than one, is a release.
   init?(compiledInto program: [UInt8]) {
-    if Self.enforcesEncryption(program) {
-      self = .next
-      return
-    }
     var found: Release?
     var end = 0
     // Two digits around a dot are rare, so most of the program is only searched for dots.
@@ -49,7 +50,7 @@ extension Release {
       found = release
     }
     guard let found else { return nil }
-    self = found
+    self = found.with(Self.build(in: program) ?? found.build)
   }
 
   /// Runs the program to read its release, which is needed for a build between two releases.
@@ -59,19 +60,16 @@ extension Release {
 
   /// Reads the output of `corosync -v`: `Corosync Cluster Engine, version '3.1.7'`, and more lines.
   init?(printed text: String) {
-    if Self.enforcesEncryption(Array(text.utf8)) {
-      self = .next
-    } else if let quote = text.firstIndex(of: "'") {
-      self.init(text[text.index(after: quote)...])
-    } else {
-      return nil
-    }
+    guard let quote = text.firstIndex(of: "'"),
+      let version = Release(text[text.index(after: quote)...].prefix { $0 != "'" })
+    else { return nil }
+    self = version.with(Self.build(in: Array(text.utf8)) ?? version.build)
   }
 
-  /// Returns true if the line with a build's features is among the bytes, and says so.
+  /// Returns the kind of build that the line with its features names; nil if the bytes have none.
   ///
-  /// Such a build has only knet too, and so follows the rules of ``next``, whatever its number is.
-  private static func enforcesEncryption(_ bytes: [UInt8]) -> Bool {
+  /// Development versions had these features while their number was still 3.1.10.
+  private static func build(in bytes: [UInt8]) -> Build? {
     let heading = Array("Built-in features:".utf8)
     var start = 0
     while let place = bytes.firstIndex(of: heading[0], in: start..<bytes.count) {
@@ -80,8 +78,9 @@ extension Release {
       else { continue }
       let line = bytes[place...].prefix { $0 != 0 && $0 != UInt8(ascii: "\n") }
       let features = String(decoding: line, as: UTF8.self).split(separator: " ")
-      return features.contains("enforce_encryption")
+      if features.contains("enforce_encryption") { return .standard }
+      return features.contains("without_udpu") ? .unencrypted : .udpu
     }
-    return false
+    return nil
   }
 }

@@ -30,9 +30,10 @@ package struct NewcomerFileSender {
       return NewcomerFileSender(
         machine: .failure(found.missing[0]), editor: editor, withKey: withKey)
     }
-    let check = try NewcomerPreflight(
+    var check = try NewcomerPreflight(
       newcomer, name: node.name, addresses: addresses,
       key: withKey ? editor.ownKeyFile() : nil, forced: editor.options.forced)
+    check.addBuildConflict(with: try editor.liveConfiguration())
     guard check.findings.isEmpty else { throw .objected(check.findings) }
     return NewcomerFileSender(machine: .success(newcomer), editor: editor, withKey: withKey)
   }

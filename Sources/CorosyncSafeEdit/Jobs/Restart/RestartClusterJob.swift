@@ -38,11 +38,16 @@ struct RestartClusterJob: Job {
   /// The name that the restart gives the cluster; nil if it stays, or if Pacemaker does not run.
   var nameForPacemaker: String?
 
+  /// The path at which all members get a new key first; nil if they need none, or have one.
+  var newKeyPath: String?
+
   var stopsMembers: Bool { true }
 
   var steps: [any JobStep] {
-    guard holdsResources else { return lastingSteps }
-    return [StartPacemakerMaintenance(job: self)] + lastingSteps
+    var first: [any JobStep] = []
+    if let newKeyPath { first.append(ProvideKey(path: newKeyPath, file: file)) }
+    if holdsResources { first.append(StartPacemakerMaintenance(job: self)) }
+    return first + lastingSteps
   }
 
   var lastingSteps: [any JobStep] {
@@ -106,7 +111,13 @@ struct RestartClusterJob: Job {
   func finish(_ context: JobContext) -> [Objection] {
     // An earlier program may have died just before it started the dependent units.
     if context.isResumed { former.startDependents(on: context.members, context) }
-    guard let names = leftOut?.map({ escaped($0) }) else { return [] }
+    guard var absent = leftOut else { return [] }
+    // A repair may have brought them back while the job was waiting.
+    if context.isResumed, let (live, state) = try? context.cluster() {
+      absent = live.nodes(awayFrom: state).map(\.label).filter(absent.contains)
+    }
+    let names = absent.map { escaped($0) }
+    if names.isEmpty { return [] }
     return [
       Objection(
         message: "\(list(names)) \(names.count == 1 ? "was" : "were") left out, and can't join "
@@ -207,9 +218,11 @@ extension RestartClusterJob {
       let preflight = RestartPreflight(
         context: context, live: live, state: state, workloads: workloads, groups: [group],
         change: change)
-      objections +=
-        context.isResumed
-        ? try preflight.objections(to: change.new) : preflight.objectionsOfWorkloads
+      if context.isResumed {
+        objections += try preflight.objections(to: change.new)
+      } else {
+        objections += try preflight.objectionsOfWorkloads + preflight.objectionsOfBuilds()
+      }
     }
     for (machine, workloads) in workloads {
       if workloads.pacemaker?.isInMaintenance == false {

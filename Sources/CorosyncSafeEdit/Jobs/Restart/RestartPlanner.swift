@@ -123,9 +123,8 @@ struct RestartPlanner {
       throw StepFailure(
         "no reload can make this change, and /etc/pve can't be written while all nodes are stopped")
     }
-    var edit = try refusing(editor.prepare(context.runner.request(content)))
+    var edit = try refusing(editor.prepare(context.runner.request(content))).whileStopped
     guard edit.objections.isEmpty else { throw StepFailure(refused: .refused(edit)) }
-    edit.delivery = .whileStopped
     let warnings = try refusing(checkOnMembers(&edit, editor))
     var plan = try checkedPlan(
       [context.members], file: edit.candidate, formerFile: live.document,
@@ -182,9 +181,11 @@ struct RestartPlanner {
   private func checkedPlan(
     _ groups: [[Participant]], file: Configuration, formerFile: Document?, change: RestartChange
   ) throws(StepFailure) -> JobPlan {
+    let newKeyPath = try ProvideKey.needed(from: live, to: file, context)?.path
     let preflight = RestartPreflight(
       context: context, live: live, state: state,
-      workloads: try context.workloads(of: context.members), groups: groups, change: change)
+      workloads: try context.workloads(of: context.members), groups: groups, change: change,
+      providesKey: newKeyPath != nil)
     try context.refuse(preflight.objections(to: file))
     // The job switches maintenance mode on only if Pacemaker runs, and is not in that mode already.
     let holdsResources = preflight.pacemaker?.isInMaintenance == false
@@ -199,6 +200,8 @@ struct RestartPlanner {
     var job = try job(
       groups: groups, file: file, formerFile: formerFile, holdsResources: holdsResources)
     if preflight.pacemaker != nil { job.nameForPacemaker = change.newClusterName }
+    job.newKeyPath = newKeyPath
+    if let newKeyPath { shown.changes = ["write a new key to \(redacted(newKeyPath))"] }
     if let absent = job.leftOut?.map({ escaped($0) }) {
       shown.warn(["only members get the new file; \(list(absent)) will be left out"])
     }

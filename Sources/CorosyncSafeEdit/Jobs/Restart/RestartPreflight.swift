@@ -15,6 +15,9 @@ struct RestartPreflight {
 
   let change: RestartChange
 
+  /// True if the job gives all members a new key before it stops them.
+  var providesKey = false
+
   /// True if all members are stopped together.
   var stopsAll: Bool { groups == [context.members] }
 
@@ -108,33 +111,64 @@ struct RestartPreflight {
 
   /// Returns the reasons why a member would not stop, or would not start with a file and join.
   private func objectionsOfMachines(to file: Configuration) throws(StepFailure) -> [Objection] {
+    let conflicts = try objectionsOfBuilds()
+    guard conflicts.isEmpty else { return conflicts }
+    let keyPath = providesKey ? nil : try keyPathAtStart(of: file)
     let states = try context.states(
-      of: context.members, services: [.corosync], keys: file.keyPath.map { [$0] } ?? [])
+      of: context.members, services: [.corosync], keys: keyPath.map { [$0] } ?? [])
     let ownKeys = states.first { $0.machine == context.here }?.state.keys
     let ofStates = states.flatMap { machine, state in
-      objections(of: machine, state, to: file, ownKeys: ownKeys)
+      objections(of: machine, state, to: file, needsKey: keyPath != nil, ownKeys: ownKeys)
     }
+    // corosync reads the key file in its test, so the step that writes the key makes the test.
+    return providesKey ? ofStates : ofStates + Self.objectionsOfTestRuns(to: file, context)
+  }
+
+  /// Returns an objection for each restarted node whose installed corosync conflicts with the others.
+  func objectionsOfBuilds() throws(StepFailure) -> [Objection] {
+    let file = change.new
+    guard file.upgradeTask != nil else { return [] }
+    let states = try context.states(of: context.members)
+    // In a rolling restart, a node meets the builds that are running now.
+    let builds = states.compactMap {
+      stopsAll ? $0.state.installedRelease : $0.state.runningRelease
+    }
+    .map(\.build)
+    return states.filter { groups.joined().contains($0.machine) }.compactMap { machine, state in
+      BuildConflict(of: state.installedRelease, with: file, besides: builds.max())?
+        .objection(on: machine.name, to: file)
+    }
+  }
+
+  /// Returns the path of the key file that the installed builds read; nil if they need none.
+  private func keyPathAtStart(of file: Configuration) throws(StepFailure) -> String? {
+    guard file.upgradeTask != nil else { return file.keyPath }
+    let builds = try context.states(of: context.members).compactMap(\.state.installedRelease?.build)
+    return (builds.min().map(file.read(by:)) ?? file).keyPath
+  }
+
+  /// Returns an objection for each member whose `corosync -t` refuses a file.
+  static func objectionsOfTestRuns(to file: Configuration, _ context: JobContext) -> [Objection] {
     let testRuns = context.answers(
       of: context.members, to: CheckFile(file: Data(file.document.bytes)))
-    let ofTestRuns = testRuns.failures().map { failure in
+    return testRuns.failures().map { failure in
       Objection(
         node: failure.node, id: CorosyncTestModeRun.name, message: failure.message, isForcible: true
       )
     }
-    return ofStates + ofTestRuns
   }
 
   /// Checks the files, service, plugins and addresses of a member; `ownKeys` are this node's.
   private func objections(
     of machine: Participant, _ state: MachineState, to file: Configuration,
-    ownKeys: [String: String]?
+    needsKey: Bool, ownKeys: [String: String]?
   ) -> [Objection] {
     var objections: [Objection] = []
     func object(_ message: String, _ advice: String) {
       objections.append(Objection(node: machine.name, message: message, advice: advice))
     }
     let doctor = "to find the cause: \(here: "corosync-edit doctor \(machine.name)")"
-    let lacksKey = file.keyPath != nil && state.keys.isEmpty
+    let lacksKey = needsKey && state.keys.isEmpty
     if let unreadable = state.unreadableFile {
       object(unreadable.message, unreadable.advice)
     } else if state.bytes != live.document.bytes {

@@ -49,8 +49,6 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   /// The time of the machine's clock, in seconds since 1970.
   var time: Double
 
-  /// The release of the installed corosync; nil if there is none.
-  var release: String?
   var manager: InitSystem
 
   /// The program that installs packages, such as `apt`; nil if none is known.

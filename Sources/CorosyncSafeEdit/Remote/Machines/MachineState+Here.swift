@@ -16,9 +16,9 @@ extension MachineState {
     let daemon = LocalDaemonProcess.find()
     let path = file ?? daemon?.configurationFile ?? LocalDaemonProcess.defaultFile
     let (bytes, fileFault) = readFile(at: path)
-    let alwaysEncrypts = Release.ofThisMachine(running: daemon).isAlwaysEncrypted
-    // The development version, `next`, has the defaults of a corosync that always encrypts.
-    let release: Release = alwaysEncrypts ? .next : .newest
+    let runningRelease = daemon.flatMap(Release.running)
+    let installedRelease = Release.installed()
+    let release = Release.newest(builtLike: runningRelease ?? installedRelease)
     let configuration = bytes.flatMap { Self.configuration(in: $0, release) }
     let (job, jobFault) = readJob(in: stateDirectory, besides: configuration)
     let csync2 = Csync2Group.all(
@@ -50,7 +50,8 @@ extension MachineState {
       daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID,
       fileFault: fileFault, jobFault: jobFault,
       isOfProxmox: (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil,
-      knetPlugins: KnetPluginFinder.installed(for: daemon), alwaysEncrypts: alwaysEncrypts,
+      knetPlugins: KnetPluginFinder.installed(for: daemon), runningRelease: runningRelease,
+      installedRelease: installedRelease,
       logDirectories: NewConfiguration.logDirectoriesHere, csync2: csync2.isEmpty ? nil : csync2,
       hasFullDisk: hasFullDisk, queryFailure: queryFailure)
   }

@@ -108,8 +108,11 @@ package struct MachineState: Codable, Sendable, Hashable {
   /// The file names of the installed plugins of libknet; nil if they are unknown.
   var knetPlugins: [String]?
 
-  /// True if the machine's corosync encrypts even if the file does not ask for it.
-  var alwaysEncrypts = false
+  /// The release of the running corosync; nil if none runs, or if it is unknown.
+  var runningRelease: Release?
+
+  /// The release with which corosync starts the next time; nil if it is unknown.
+  var installedRelease: Release?
 
   /// Those of the packages' log directories that exist; nil if they are unknown.
   var logDirectories: [String]?
@@ -169,10 +172,11 @@ extension MachineState {
   /// The configuration in ``file``; nil if there is none, or if it is too large.
   package var configuration: Configuration? { configuration(for: readingRelease) }
 
-  /// The version by whose defaults the machine's files are read.
-  ///
-  /// Only the development version, `next`, always encrypts.
-  var readingRelease: Release { alwaysEncrypts ? .next : .newest }
+  /// The release of the running corosync, or else the installed one; nil if it is unknown.
+  var currentRelease: Release? { runningRelease ?? installedRelease }
+
+  /// The release by which the machine's files are read: the newest, built like its own.
+  var readingRelease: Release { .newest(builtLike: currentRelease) }
 
   func configuration(for release: Release) -> Configuration? {
     file.flatMap { Self.configuration(in: Array($0), release) }
@@ -201,6 +205,13 @@ extension MachineState {
 
   /// True if corosync runs, and the program there can't ask it.
   var isUnasked: Bool { isRunning && cannotAsk }
+}
+
+extension Release {
+  /// Returns the newest release in the kind of build that another one has.
+  static func newest(builtLike other: Release?) -> Release {
+    other.map { newest.with($0.build) } ?? newest
+  }
 }
 
 extension Configuration {

@@ -18,7 +18,7 @@ package struct StoreAndDaemon: Sendable {
   private(set) var hasUnaskedDaemon = false
 
   /// True if corosync is stopped on this machine, and will read the file when it starts.
-  private(set) var isFileOfStoppedDaemon = false
+  package private(set) var isFileOfStoppedDaemon = false
 
   /// The machine that runs the programs of a change.
   let machine: any MachineEnvironment

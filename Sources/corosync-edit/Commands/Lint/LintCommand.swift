@@ -96,7 +96,8 @@ struct LintCommand: CommandWithConsole {
     if selection.target.corosync == nil {
       result.releases.min()?.warnIfTooOld(console)
       // Warn only about a version that a settings file has asked for, not about the installed one.
-      result.releases.subtracting([options.release, .next]).max()?.warnIfTooNew(console)
+      let named = result.releases.filter { $0.number != options.release.number && $0 != .next }
+      named.max()?.warnIfTooNew(console)
     }
     try reporter.print(result, baseline: baseline, isFix: fix, isDiff: diff)
     if paths.count == 1, base == nil, format == .text { hintAtDryRun(ofCopy: paths[0]) }
@@ -139,11 +140,13 @@ struct LintCommand: CommandWithConsole {
   /// The options that apply unless a settings file changes them.
   private func options(for paths: [String]) -> LintOptions {
     var options = LintOptions()
-    options.release = selection.target.release
+    let release = selection.target.release
+    options.release = release
     options.daemonOnly = selection.daemonOnly
     if paths.count == 1 {
       options.rules.machine = .here(startingWith: paths[0])
       options.rules.profile = .here(of: paths[0])
+      if options.rules.profile != nil { options.releaseOfLiveFile = release }
     }
     guard selection.resolve else { return options }
     if RuntimeTrait.isEnabled {

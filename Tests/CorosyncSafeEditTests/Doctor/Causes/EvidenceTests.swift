@@ -36,7 +36,7 @@ struct EvidenceTests {
     for id: UInt32 in 1...3 {
       var machine = DoctorTests.state(id)
       DoctorTests.stop(&machine, isSilent: true)
-      machine.release = "2.4.6"
+      machine.report.installedRelease = Release(2, 4, 6)
       answers.states[id] = machine
     }
     let report = answers.report

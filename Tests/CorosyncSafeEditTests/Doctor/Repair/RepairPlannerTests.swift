@@ -35,7 +35,11 @@ struct RepairPlannerTests {
     var isQuorate: Bool?
     var key = "right"
     var isKeyTouched = false
-    var alwaysEncrypts = false
+    var hasKey = true
+
+    /// The release of the running corosync, and the installed one if that is another.
+    var release = Release.debian12
+    var installed: Release?
 
     /// What corosync shows after a refused reload; nil if its map is intact.
     var observed: ObservedSettings?
@@ -65,7 +69,8 @@ struct RepairPlannerTests {
             name: "demo", node: UInt32(number), version: $0.configVersion, members: members,
             isQuorate: isQuorate ?? (members.count > 1))
         }, diskFault: nil, needsSudo: false)
-      state.alwaysEncrypts = alwaysEncrypts
+      state.runningRelease = running == nil ? nil : release
+      state.installedRelease = installed ?? release
       state.jobFolder = .known(.init(record: nil, hasRunner: false, hasReplacedFiles: false))
       let services = SystemService.stack.map { ($0.name, $0 == .pacemaker ? pacemaker : .init()) }
       state.services = .known(Dictionary(keepingFirst: services))
@@ -83,6 +88,7 @@ struct RepairPlannerTests {
       }
       facts.keys[Configuration.usualKeyPath] = .init(
         checksum: key, isInUse: running != nil && !isKeyTouched)
+      if !hasKey { facts.keys = [:] }
       facts.names = names
       facts.openChange = openChange
       facts.changes = changes
@@ -126,13 +132,88 @@ struct RepairPlannerTests {
 
   @Test func aKeyIsRestoredIfCorosyncEncryptsByDefault() {
     let file = Self.file().replacing("crypto_cipher: aes256\ncrypto_hash: sha256\n", with: "")
-    let member = Machine(file: file, running: file, alwaysEncrypts: true)
+    let member = Machine(file: file, running: file, release: Release(3, 2, 0))
     var changed = member
     changed.key = "wrong"
     changed.isKeyTouched = true
     let plan = plan(member, member, changed)
     #expect(plan["tres"]?.replacesKey == true)
     #expect(plan.machines.allSatisfy { $0.daemon == nil })
+  }
+
+  // MARK: Builds
+
+  private static let upgraded = Release(3, 2, 0)
+
+  /// Returns the file with other settings in place of its cipher and hash.
+  private static func file(with settings: String) -> String {
+    file().replacing("crypto_cipher: aes256\ncrypto_hash: sha256\n", with: settings)
+  }
+
+  private func advice(_ machines: [Machine]) -> (kinds: Set<Cause.Kind>, commands: [String]) {
+    let report = diagnosis(machines).report()
+    return (Set(report.causes.map(\.kind)), report.next.steps.map(\.command.description))
+  }
+
+  @Test(arguments: [
+    ("", "key renew"), ("secauth: off\n", "key renew"),
+    ("crypto_hash: sha256\n", "set totem.crypto_cipher aes256 --restart"),
+    ("transport: udpu\n", "convert --in-place --restart"),
+  ])
+  func anInstalledBuildThatWouldNotRejoinIsAWarning(settings: String, command: String) {
+    let file = Self.file(with: settings)
+    let member = Machine(file: file, running: file)
+    let pending = Machine(file: file, running: file, installed: Self.upgraded)
+    let (kinds, commands) = advice([member, member, pending])
+    #expect(kinds == [.upgradeUnprepared] && commands == ["corosync-edit \(command)"])
+    let open = Machine(file: file, running: file, installed: .newest)
+    #expect(advice([member, member, open]).kinds.isEmpty)
+  }
+
+  @Test(arguments: ["", "secauth: off\n"], 0..<3)
+  func aNodeThatWasUpgradedTooEarlyWaitsForTheMembers(settings: String, position: Int) {
+    let file = Self.file(with: settings)
+    let members = ([1, 2, 3] as [UInt32]).filter { $0 != position + 1 }
+    var machines = [Machine](
+      repeating: Machine(file: file, running: file, members: members), count: 3)
+    machines[position] = Machine(file: file, running: nil, release: Self.upgraded)
+    #expect(diagnosis(machines).plan.machines.isEmpty)
+    let (kinds, commands) = advice(machines)
+    #expect(kinds == [.buildConflict] && commands == ["corosync-edit key renew"])
+  }
+
+  @Test(arguments: ["", "secauth: off\n", "transport: udpu\n"], 0..<3)
+  func aColdStartLeavesTheUpgradedNodeOut(settings: String, position: Int) {
+    var machines = [Machine](
+      repeating: Machine(file: Self.file(with: settings), running: nil), count: 3)
+    machines[position].release = Self.upgraded
+    let started = diagnosis(machines).plan.machines.filter(\.startsCorosync).map(\.label)
+    #expect(Set(started) == Set(Self.names).subtracting([Self.names[position]]))
+  }
+
+  @Test(arguments: [true, false])
+  func twoUpgradedNodesStartWithoutTheOldOneIfTheyHaveAKey(hasKey: Bool) {
+    let old = Machine(file: Self.file(with: ""), running: nil, hasKey: hasKey)
+    var new = old
+    new.release = Self.upgraded
+    let started = plan(old, new, new).machines.filter(\.startsCorosync).map(\.label)
+    #expect(Set(started) == (hasKey ? ["dos", "tres"] : ["uno"]))
+  }
+
+  @Test(arguments: ["", "secauth: off\n", "transport: udpu\n"])
+  func ifNoUpgradedNodeStartsOneIsConverted(settings: String) {
+    let machine = Machine(
+      file: Self.file(with: settings), running: nil, hasKey: false, release: Self.upgraded)
+    let (kinds, commands) = advice([machine, machine, machine])
+    #expect(kinds == [.buildConflict] && commands == ["corosync-edit convert --in-place"])
+  }
+
+  @Test func aDowngradedNodeIsRestarted() {
+    let file = Self.file(with: "")
+    let member = Machine(file: file, running: file, members: [1, 2])
+    let alone = Machine(
+      file: file, running: file, members: [3], release: Self.upgraded, installed: .debian12)
+    #expect(plan(member, member, alone)["tres"]?.daemon == .restart)
   }
 
   @Test func theKeyOfARejectedPartitionIsNotSpread() {

@@ -19,13 +19,20 @@ struct InstalledReleaseTests {
   }
 
   @Test(arguments: [
-    ("pie enforce_encryption without_udpu", Release.next),
-    ("unencrypted without_udpu", Release(3, 1, 10)), ("unencrypted udpu", Release(3, 1, 10)),
+    ("pie enforce_encryption without_udpu", Release(3, 2, 0)),
+    ("unencrypted without_udpu", Release(3, 2, 0, build: .unencrypted)),
+    ("unencrypted udpu", Release(3, 1, 10)),
   ])
   func `the features tell a build that always encrypts`(features: String, release: Release) {
     let line = "\nBuilt-in features: \(features)\n"
     #expect(Release(compiledInto: Array("\0Bug\03.1.10\0\(line)\0".utf8)) == release)
     #expect(Release(printed: "Corosync Cluster Engine, version '3.1.10.42-ab'\(line)") == release)
+  }
+
+  @Test(arguments: NewerCorosync.allCases.filter { $0.folder != nil })
+  func `it is the kind of build of corosync 3.2`(build: NewerCorosync) throws {
+    let program = try CommandFile.read("\(try #require(build.folder))/sbin/corosync")
+    #expect(Release(compiledInto: program)?.description == build.version)
   }
 
   private static let program = "/usr/sbin/corosync"
