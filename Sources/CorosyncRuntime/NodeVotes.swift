@@ -1,12 +1,13 @@
 /// The votes of a node, as it has announced them to the other members.
-package struct NodeVotes: Hashable, Sendable {
+public struct NodeVotes: Hashable, Sendable {
   /// The votes of the node itself.
-  package let count: UInt32
+  public let count: UInt32
 
   /// True if the quorum device votes for the node.
-  package let hasDeviceVote: Bool
+  public let hasDeviceVote: Bool
 
-  package init(count: UInt32, hasDeviceVote: Bool) {
+  /// Creates the votes from what a node has announced.
+  public init(count: UInt32, hasDeviceVote: Bool) {
     self.count = count
     self.hasDeviceVote = hasDeviceVote
   }

@@ -25,6 +25,9 @@ struct Networks {
 
   var outages: [Outage] = []
 
+  /// The network that loses every third ping once corosync uses it; nil if there is none.
+  var lossy: Int?
+
   /// The reloads whose links a daemon has refused, or could not apply.
   var badReloads: [String] = []
 
@@ -32,6 +35,10 @@ struct Networks {
 
   func works(_ network: Int, at node: Int) -> Bool {
     !outages.contains { $0.network == network && ($0.node == nil || $0.node == node) }
+  }
+
+  func isLossy(_ address: String) -> Bool {
+    lossy.map { address.hasPrefix("10.0.\($0).") } ?? false
   }
 
   /// Returns the result of a node's probe of an address; untested for one of no known network.

@@ -19,6 +19,34 @@ struct SimulatedNetwork: MachineNetwork {
     }
   }
 
+  var interfaces: [NetworkInterface] {
+    addresses.map { address in
+      NetworkInterface(
+        name: "eth\(address.interfaceIndex)",
+        addresses: [.init(text: address.text, prefixLength: address.prefixLength)], isUp: true,
+        hasCable: true, mtu: 1500)
+    }
+  }
+
+  /// Neither the load of a NIC nor ARP is simulated.
+  func traffic() -> [String: (received: Double, sent: Double)] { [:] }
+  func arpListener(on interface: String, own address: IPAddress) -> ARPListener? { nil }
+
+  func pingProbe(from local: IPAddress, to remote: IPAddress) -> (any PingProbe)? {
+    SimulatedPings(program: program, ends: PathProbe.Ends(local: "\(local)", remote: "\(remote)"))
+  }
+
+  func answering(_ addresses: [IPAddress], within limit: Duration)
+    -> BackgroundResult<Set<IPAddress>>
+  {
+    let (site, networks) = program.world.state.withLock { ($0.site, $0.networks) }
+    let found = addresses.filter { address in
+      if let site { return site.machine(at: "\(address)", from: program.node) != nil }
+      return networks?.probe("\(address)", from: program.node) == .answered
+    }
+    return BackgroundResult(onThread: false) { Set(found) }
+  }
+
   /// Each address has a NIC of its own, and comes back after a reboot.
   func endpoints(for requests: [LinkEndpoint.Request]) -> [LinkEndpoint] {
     let own = addresses
@@ -54,6 +82,39 @@ struct SimulatedNetwork: MachineNetwork {
       program: program, number: reservation.number,
       bindings: Dictionary(uniqueKeysWithValues: bindings))
   }
+}
+
+/// Pings that are answered at once, or never.
+private final class SimulatedPings: PingProbe {
+  private let program: SimulatedProgram
+  private let ends: PathProbe.Ends
+  private(set) var result = ICMPPingStatistics()
+  private(set) var isWaiting = false
+
+  init(program: SimulatedProgram, ends: PathProbe.Ends) {
+    self.program = program
+    self.ends = ends
+  }
+
+  var hasAnswer: Bool { result.answered > 0 }
+
+  func send() {
+    result.sent += 1
+    let isLossy = program.world.state.withLock { $0.networks?.isLossy(ends.remote) == true }
+    let isDropped = isLossy && result.sent.isMultiple(of: 3)
+    let wasWaiting = isWaiting
+    isWaiting = isDropped || program.probe([ends]).contains(where: \.isDead)
+    if isWaiting { return }
+    if wasWaiting, hasAnswer { result.gaps += 1 }
+    result.answered += 1
+    result.latency = 0.2
+  }
+
+  func sendBig(upTo limit: Int) {
+    if !isWaiting { result.passedSize = min(limit, 1500) }
+  }
+
+  func collect() {}
 }
 
 private final class SimulatedReservation: PortReservation {

@@ -1,11 +1,10 @@
 import CorosyncConf
-import CorosyncRuntime
 import Synchronization
 
 @testable import CorosyncSafeEdit
 
 /// The host names of a machine, and the addresses that its daemon has made of them.
-extension SimulatedProgram: LinkRuntime {
+extension SimulatedProgram {
   var resolver: Resolver? {
     guard let machine = world.state.withLock({ $0.site?.machines[node] }), !machine.hosts.isEmpty
     else { return nil }
@@ -31,13 +30,6 @@ extension SimulatedProgram: LinkRuntime {
   private func answers(at host: String) -> Bool {
     world.state.withLock { state in
       state.site?.machine(at: host, from: node).map { !state.isDead($0) } ?? false
-    }
-  }
-
-  func links(to peer: NodeID, within limit: Duration) throws(RuntimeError) -> [ClusterState.Link] {
-    let other = Int(peer.rawValue) - 1
-    return world.state.withLock { state in
-      state.nodes.indices.contains(other) ? state.links(from: node, to: other) : []
     }
   }
 }

@@ -32,9 +32,8 @@ struct SimulatedProgram: Sendable {
 
   func guardChange(_ id: EntryID?) -> Bool {
     do {
-      let live = try live(command: ChangeGuard.command)
-      guard let id = try id ?? ChangeGuard.openChange(in: live) else { return true }
-      try ChangeGuard.watch(over: id, in: live)
+      guard let id = try id ?? ChangeGuard.openChange(state: nil, on: self) else { return true }
+      try ChangeGuard.watch(over: id, in: live(command: ChangeGuard.command))
       return true
     } catch {
       return false

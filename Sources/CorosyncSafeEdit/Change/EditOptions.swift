@@ -106,8 +106,9 @@ public struct EditOptions: Sendable {
   }
 
   /// Returns these options with a default ``verificationLimit`` for the timers in the file of a daemon.
-  func allowingForTimers(inFileAt path: String?) -> EditOptions {
-    guard let path, let bytes = try? FileReader.readInTime(path) else { return self }
+  func allowingForTimers(inFileAt path: String?, on machine: any MachineEnvironment) -> EditOptions
+  {
+    guard let path, let bytes = try? machine.read(path) else { return self }
     let running = Configuration(Document(bytes))
     return allowing(TimeBudget(from: running, to: running))
   }

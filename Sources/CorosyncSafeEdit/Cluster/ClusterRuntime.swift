@@ -1,9 +1,12 @@
 public import CorosyncConf
 public import CorosyncRuntime
+public import CorosyncStore
 
 /// The running daemon of one node, with the state of the cluster as it reports it.
 ///
-/// Calls throw `RuntimeError.deadlinePassed` if the daemon has not answered within `limit`.
+/// Calls throw `RuntimeError.deadlinePassed` if the daemon has not answered within `limit`. The
+/// requirements after ``rest(for:)`` have defaults; a check that needs one of them is left out for a
+/// runtime that does not implement it.
 public protocol ClusterRuntime: Sendable {
   /// Returns the members, links and quorum as this node sees them.
   func state(within limit: Duration) throws(RuntimeError) -> ClusterState
@@ -34,22 +37,98 @@ public protocol ClusterRuntime: Sendable {
 
   /// Waits for a fixed time, for changes on other nodes that this node can't see.
   func rest(for time: Duration)
-}
 
-/// A running daemon that reports its quorum and can change the expected votes.
-public protocol QuorumRuntime: Sendable {
-  /// Returns the quorum as the node sees it; nil if no quorum provider is loaded.
+  /// The clock for time limits that span several calls; by default that of this machine.
+  var clock: any StoreClock { get }
+
+  /// Returns the nodeid of this node; by default the one in ``state(within:)``.
+  func localNode(within limit: Duration) throws(RuntimeError) -> NodeID
+
+  /// Returns the links to a node, whether it is a member or not; throws if the daemon does not know
+  /// the node.
+  ///
+  /// The default returns no links.
+  func links(to node: NodeID, within limit: Duration) throws(RuntimeError) -> [ClusterState.Link]
+
+  /// Returns the value of one key `stats.*`; nil if the daemon does not have it, and by default.
+  ///
+  /// Source: cmap_keys(7).
+  func statistic(_ key: CmapKey, within limit: Duration) throws(RuntimeError) -> CmapValue?
+
+  /// Returns the keys `stats.*` that begin with a prefix; nil if the runtime has no statistics at
+  /// all, which is the default.
+  func statistics(prefix: String, within limit: Duration) throws(RuntimeError) -> [CmapEntry]?
+
+  /// Returns the quorum as the node sees it; nil if no quorum provider is loaded, and by default.
   func quorumStatus(within limit: Duration) throws(RuntimeError) -> QuorumStatus?
 
+  /// Returns the votes of a node that is or was a member; nil for any other node, and by default.
+  func votes(of node: NodeID, within limit: Duration) throws(RuntimeError) -> NodeVotes?
+
   /// Sets the expected votes on all members of the node's partition; returns false if the daemon
-  /// refuses.
+  /// refuses, as the default does.
   func setExpectedVotes(_ votes: UInt32, within limit: Duration) throws(RuntimeError) -> Bool
+
+  /// Unregisters this node's quorum device; returns false if none has this name, and by default.
+  func unregisterDevice(named name: String, within limit: Duration) throws(RuntimeError) -> Bool
+}
+
+// MARK: Defaults
+
+extension ClusterRuntime {
+  /// The clock of this machine.
+  public var clock: any StoreClock { SystemClock() }
+
+  /// Returns the nodeid in ``state(within:)``.
+  public func localNode(within limit: Duration) throws(RuntimeError) -> NodeID {
+    try state(within: limit).localNode
+  }
+
+  /// Returns no links.
+  public func links(to node: NodeID, within limit: Duration) throws(RuntimeError)
+    -> [ClusterState.Link]
+  {
+    []
+  }
+
+  /// Returns nil: this runtime has no statistics.
+  public func statistic(_ key: CmapKey, within limit: Duration) throws(RuntimeError) -> CmapValue? {
+    nil
+  }
+
+  /// Returns nil: this runtime has no statistics.
+  public func statistics(prefix: String, within limit: Duration) throws(RuntimeError)
+    -> [CmapEntry]?
+  {
+    nil
+  }
+
+  /// Returns nil, as a daemon without a quorum provider does.
+  public func quorumStatus(within limit: Duration) throws(RuntimeError) -> QuorumStatus? { nil }
+
+  /// Returns nil, so that the votes in the file count.
+  public func votes(of node: NodeID, within limit: Duration) throws(RuntimeError) -> NodeVotes? {
+    nil
+  }
+
+  /// Refuses.
+  public func setExpectedVotes(_ votes: UInt32, within limit: Duration) throws(RuntimeError) -> Bool
+  {
+    false
+  }
+
+  /// Returns false: this runtime has no quorum device.
+  public func unregisterDevice(named name: String, within limit: Duration) throws(RuntimeError)
+    -> Bool
+  {
+    false
+  }
 }
 
 extension ClusterRuntime {
-  /// Returns the daemon's quorum status; nil if it has no quorum provider or can't report on it.
+  /// Returns the daemon's quorum status; nil if it has no quorum provider.
   package func runningQuorum() throws(RuntimeError) -> QuorumStatus? {
-    try (self as? any QuorumRuntime)?.quorumStatus(within: LocalDaemonProcess.askLimit)
+    try quorumStatus(within: LocalDaemonProcess.askLimit)
   }
 
   /// The daemon's working directory, which no reload changes; nil if the daemon does not answer.

@@ -1,6 +1,6 @@
 package import CorosyncConf
 package import CorosyncRuntime
-import Glibc
+import CorosyncStore
 
 /// A change of the votes that the running cluster expects.
 package struct ExpectedVotesSetter {
@@ -23,11 +23,12 @@ package struct ExpectedVotesSetter {
 
   /// The change without which the quorum would not last; nil if none is needed or possible.
   package let removal: LostNodeRemoval?
-  private let runtime: any QuorumRuntime
+  private let runtime: any ClusterRuntime
 
   /// Checks a number; nil if corosync runs without a quorum provider.
   package static func prepare(
-    _ wanted: UInt32, configuration: Configuration, on runtime: any QuorumRuntime & ClusterRuntime
+    _ wanted: UInt32, configuration: Configuration, on runtime: any ClusterRuntime,
+    resourceManager: String?
   ) throws(RuntimeError) -> ExpectedVotesSetter? {
     guard let status = try runtime.quorumStatus(within: limit) else { return nil }
     let votes = wanted < status.totalVotes ? wanted : max(wanted, status.rescue.leastExpected)
@@ -36,7 +37,7 @@ package struct ExpectedVotesSetter {
       .flatMap { $0.isNeededForQuorum && $0.isAccepted ? $0 : nil }
     let check = ExpectedVotesPreflight(
       votes, status: status, members: state.joinedIDs, settings: QuorumSettings(configuration),
-      manager: Workloads.manager(in: WorkloadFileReader()))
+      manager: resourceManager)
     return ExpectedVotesSetter(
       votes: votes, before: status, check: check, removal: removal, runtime: runtime)
   }
@@ -63,16 +64,16 @@ package struct ExpectedVotesSetter {
   /// The quorum changes a moment later, on all nodes together. If the time is up before that, the
   /// result is the last status with the new expected votes, or nil if there was none.
   private func waitUntilSeen() throws(RuntimeError) -> QuorumStatus? {
-    let deadline = ContinuousClock.now + Self.limit
+    let deadline = runtime.clock.uptime() + Self.limit
     var seen: QuorumStatus?
-    while ContinuousClock.now < deadline {
+    while runtime.clock.uptime() < deadline {
       if let status = try runtime.quorumStatus(within: Self.limit),
         status.expectedVotes == votes, status.highestExpectedVotes == votes
       {
         if status.quorum == check.shownQuorum, status.isQuorate { return status }
         seen = status
       }
-      usleep(50_000)
+      runtime.rest(for: .milliseconds(50))
     }
     return seen
   }

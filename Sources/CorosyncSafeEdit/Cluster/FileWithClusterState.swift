@@ -17,6 +17,9 @@ package struct FileWithClusterState {
   /// The link mode and the priorities: those of corosync if it runs, otherwise those of the file.
   package let selection: LinkSelection
 
+  /// The addresses of this machine; nil if they were not read.
+  private let ownAddresses: [IPAddress]?
+
   /// The number of members that can fail at once; nil without quorum or without a ``state``.
   package var toleratedFailures: Int? { liveQuorum?.toleratedFailures }
 
@@ -30,9 +33,11 @@ package struct FileWithClusterState {
 
   package init(
     path: String, configuration: Configuration, state: ClusterState?, reason: String?,
-    linkCounters: [LinkCounters] = [], selection: LinkSelection? = nil
+    linkCounters: [LinkCounters] = [], selection: LinkSelection? = nil,
+    ownAddresses: [IPAddress]? = nil
   ) {
     self.path = path
+    self.ownAddresses = ownAddresses
     self.configuration = configuration
     self.reason = reason
     self.state = state?.addingLinks(of: linkCounters)
@@ -90,10 +95,10 @@ package struct FileWithClusterState {
 
   /// The links on which this node has an address that no interface of this machine has, sorted.
   package var linksWithoutAddress: [LinkNumber] {
-    guard let state else { return [] }
+    guard let state, let ownAddresses else { return [] }
     let viewpoint = NodeLocation.Viewpoint(
       node: state.localNode, inUse: state.addressesInUse, resolver: nil,
-      interfaces: NetworkInterface.addresses())
+      interfaces: ownAddresses)
     return configuration.locations(seenFrom: [viewpoint]).filter { $0.lostAddress != nil }
       .map(\.link)
   }

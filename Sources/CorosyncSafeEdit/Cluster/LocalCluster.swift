@@ -4,13 +4,13 @@ import CorosyncStore
 
 /// The cluster as the corosync of this machine sees it.
 ///
-/// It implements protocols such as ``ClusterRuntime`` with `CorosyncDaemon`, the client of
+/// It implements ``ClusterRuntime`` with `CorosyncDaemon`, the client of
 /// corosync's C libraries.
-public struct LocalCluster: ClusterRuntime, QuorumRuntime {
+public struct LocalCluster: ClusterRuntime {
   /// The start of the keys about members, such as `runtime.members.2.status`.
   private static let memberPrefix = "runtime.members."
 
-  let daemon: any DaemonClient
+  private let daemon: any DaemonClient
 
   private init(client: any DaemonClient) { daemon = client }
 
@@ -28,12 +28,12 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
 
   public func state(within limit: Duration) throws(RuntimeError) -> ClusterState {
     let deadline = ContinuousClock.now + limit
-    let local = NodeID(rawValue: try daemon.localNodeID(within: deadline.remaining))
+    let local = try localNode(within: limit)
     let members = try members(until: deadline)
     var links: [ClusterState.Link] = []
     for member in members where member.id != local && member.isJoined {
       do {
-        links += try self.links(to: member.id, until: deadline)
+        links += try self.links(to: member.id, within: deadline.remaining)
       } catch {
         // A reload has removed this member and its links, and the token has yet to time out.
         guard error.code == .failedOperation else { throw error }
@@ -116,10 +116,14 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
     }
   }
 
-  func links(
-    to id: NodeID, until deadline: ContinuousClock.Instant
+  public func localNode(within limit: Duration) throws(RuntimeError) -> NodeID {
+    NodeID(rawValue: try daemon.localNodeID(within: limit))
+  }
+
+  public func links(
+    to id: NodeID, within limit: Duration
   ) throws(RuntimeError) -> [ClusterState.Link] {
-    let status = try daemon.nodeStatus(of: id.rawValue, within: deadline.remaining)
+    let status = try daemon.nodeStatus(of: id.rawValue, within: limit)
     return status.links.compactMap { link in
       // With udp and udpu, corosync reports only the peer's address, and as the source.
       let isDatagram = link.remoteAddress.isEmpty
@@ -131,6 +135,16 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
           remoteAddress: IPAddress(isDatagram ? link.localAddress : link.remoteAddress))
       }
     }
+  }
+
+  public func statistic(_ key: CmapKey, within limit: Duration) throws(RuntimeError) -> CmapValue? {
+    try daemon.value(of: key, in: .statistics, within: limit)
+  }
+
+  public func statistics(
+    prefix: String, within limit: Duration
+  ) throws(RuntimeError) -> [CmapEntry]? {
+    try daemon.entries(prefix: prefix, in: .statistics, within: limit)
   }
 
   public func quorumStatus(within limit: Duration) throws(RuntimeError) -> QuorumStatus? {
@@ -145,6 +159,16 @@ public struct LocalCluster: ClusterRuntime, QuorumRuntime {
     _ votes: UInt32, within limit: Duration
   ) throws(RuntimeError) -> Bool {
     try daemon.setExpectedVotes(votes, within: limit)
+  }
+
+  public func votes(of node: NodeID, within limit: Duration) throws(RuntimeError) -> NodeVotes? {
+    try daemon.votes(of: node.rawValue, within: limit)
+  }
+
+  public func unregisterDevice(
+    named name: String, within limit: Duration
+  ) throws(RuntimeError) -> Bool {
+    try daemon.unregisterDevice(named: name, within: limit)
   }
 }
 

@@ -48,8 +48,8 @@ public struct Doctor: Sendable {
     guard local.isRoot else { throw .notRoot }
     // The host keys and addresses of the other nodes are in /etc/pve.
     PmxcfsWait.allowForSecondLook()
-    let path = LocalDaemonProcess.file()
-    if let bytes = try? FileReader.readInTime(path), FileSizeLimit.isExceeded(by: bytes) {
+    let path = local.liveFile
+    if let bytes = try? local.read(path), FileSizeLimit.isExceeded(by: bytes) {
       throw .fileTooLarge(path)
     }
     if let name, SSHTarget(name) == nil { throw .invalidNode(name) }
@@ -57,7 +57,7 @@ public struct Doctor: Sendable {
     let (survey, here, named) = survey(with: name, logAge: max(age, Surveyor.usualLogAge))
     let diagnosis = Diagnosis(survey, here: here, named: named)
     let isOnlyMachine = diagnosis.labels == [here]
-    if isOnlyMachine, let separation = FinishedSeparation.here() {
+    if isOnlyMachine, let separation = local.finishedSeparation() {
       let note = Cause(kind: .nodeSeparated, message: separation.message, isNote: true)
       return diagnosis.report(only: note, since: since)
     }
@@ -88,7 +88,7 @@ public struct Doctor: Sendable {
       return (try surveyor.survey(logAge: logAge), surveyor.here, surveyor.named)
     } catch {
       // A program that links the library can check its own machine without `corosync-edit`.
-      let machine = SurveyedMachine(alone: MachineDiagnostics.examineThisMachine(logAge: logAge))
+      let machine = SurveyedMachine(alone: local.examine(logAge: logAge))
       let named = name.map { machine.file?.node(nameOrID: $0)?.label ?? $0 }
       let others = (machine.file?.nodes.map(\.label) ?? []) + [named].compactMap(\.self)
       // The other nodes count as failed, with this error, only if they were to be asked.

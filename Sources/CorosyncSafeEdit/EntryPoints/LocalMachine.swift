@@ -18,6 +18,24 @@ package struct LocalMachine: Sendable {
 
   package func workloads() -> Workloads { environment.workloads() }
 
+  /// The program that starts the workloads of lost nodes; nil if there is none.
+  package var resourceManager: String? { environment.resourceManager }
+
+  package var addresses: [IPAddress] { environment.addresses }
+
+  /// The networks in which this machine has an address.
+  package var networks: [IPNetwork] { environment.network.networks }
+
+  /// Returns where a change can be made while this node's `/etc/pve` hangs; nil if that is unknown.
+  package func adviceWhilePmxcfsHangs() -> String? {
+    PmxcfsMemberCheck.adviceWhilePmxcfsHangs(on: environment)
+  }
+
+  /// True if the removal of a node with its files is a separation; nil is the live file.
+  package func separatesNodes(path: String?) -> Bool {
+    ClusterJob.separatesNodes(path: path, in: environment.files)
+  }
+
   /// True if pcs is known to manage this machine.
   package var runsPcsd: Bool { environment.runsPcsd }
 

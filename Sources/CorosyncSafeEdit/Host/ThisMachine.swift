@@ -1,5 +1,4 @@
 import CorosyncConf
-import CorosyncStore
 
 /// The facts by which the machine on which this program runs is found among nodes.
 struct ThisMachine {
@@ -46,15 +45,6 @@ struct ThisMachine {
       if let address = IPAddress(text) { return addresses.contains(address) }
       return resolver?.addresses(of: text).contains(where: addresses.contains) ?? false
     }
-  }
-}
-
-extension ThisMachine {
-  /// Reads the facts of the real machine, without asking corosync.
-  init() {
-    self.init(
-      hostName: CorosyncStore.hostName(), addresses: NetworkInterface.addresses(), resolver: .system
-    )
   }
 }
 

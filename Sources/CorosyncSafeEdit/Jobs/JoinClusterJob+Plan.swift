@@ -77,7 +77,7 @@ extension JoinClusterJob {
       name: node.name, id: node.id, addresses: node.addresses, votes: node.votes,
       formerIDs: node.formerIDs.union(state.members.map(\.id)),
       allowsHostNames: node.allowsHostNames
-    ).knowing(NetworkInterface.networks())
+    ).knowing(context.runner.machine.network.networks)
     return try plan(joining: node.name, to: live, state, by: [addition], context)
   }
 
@@ -95,7 +95,7 @@ extension JoinClusterJob {
     let places = old.addresses.mapValues(\.value).merging(addresses) { _, new in new }
     let addition = AddNode(
       name: name, id: id, addresses: places, votes: old.votes?.value, allowsHostNames: true
-    ).knowing(NetworkInterface.networks())
+    ).knowing(context.runner.machine.network.networks)
     // Corosync can't change the address of a node that it has loaded, so the old node is removed
     // first. An interrupted run may have done that already, and `removal` is empty then.
     let removal = live.nodes(in: [id]).map { _ in RemoveNode(id, settingTwoNode: false) }

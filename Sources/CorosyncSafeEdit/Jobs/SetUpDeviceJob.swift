@@ -127,7 +127,7 @@ extension SetUpDeviceJob {
     var settings = settings
     settings.host = host
     if Resolver.canLookUp(host) {
-      settings.hostAddresses = Resolver.system?.addresses(of: host) ?? []
+      settings.hostAddresses = context.runner.machine.resolver?.addresses(of: host) ?? []
     }
     let editor = try context.editor()
     try refusing(editor.awaitOpenChange())
@@ -252,7 +252,7 @@ extension SetUpDeviceJob {
     let cluster = addsDevice ? try context.editor().cluster : nil
     let objections = try refusing(
       rethrowing(
-        DevicePreflight.objections(to: settings, addedTo: cluster),
+        DevicePreflight.objections(to: settings, addedTo: cluster, on: context.runner.machine),
         as: SafeEditError.cluster))
     // These also stop a resumed job, whose device could never vote.
     let standing = objections.filter { !context.isForced(CheckName(rawValue: $0.id)) }

@@ -40,11 +40,19 @@ struct PmxcfsGroups {
 
   /// Returns those of some members that stay ``unsynchronized``; throws if corosync can't be asked.
   static func unsynchronizedNodes(among members: Set<NodeID>) throws(Objection) -> Set<NodeID> {
+    try nodesStayingUnsynchronized(among: members, on: SystemClock(), asking: here)
+  }
+
+  /// Returns the same for any machine, whose corosync `groups` asks.
+  static func nodesStayingUnsynchronized(
+    among members: Set<NodeID>, on clock: any StoreClock,
+    asking groups: () throws(Objection) -> PmxcfsGroups
+  ) throws(Objection) -> Set<NodeID> {
     var suspects = members
     // A pmxcfs that is joining tries each group every 5 seconds.
-    _ = try SystemClock().poll(every: .milliseconds(500), within: .seconds(6)) {
+    _ = try clock.poll(every: .milliseconds(500), within: .seconds(6)) {
       () throws(Objection) -> Bool? in
-      suspects.formIntersection(try here().unsynchronized)
+      suspects.formIntersection(try groups().unsynchronized)
       return suspects.isEmpty ? true : nil
     }
     return suspects

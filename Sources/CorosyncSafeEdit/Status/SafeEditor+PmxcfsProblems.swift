@@ -24,9 +24,9 @@ extension SafeEditor {
         problem("its corosync is a member, but its pmxcfs is not in the cluster", on: $0)
       }
     }
-    guard ProxmoxMembers.here() != nil else { return problems }
+    guard localMachine.proxmoxMembers() != nil else { return problems }
     do {
-      let left = try PmxcfsGroups.unsynchronizedNodes(among: running.state.joinedIDs)
+      let left = try localMachine.unsynchronizedPmxcfs(among: running.state.joinedIDs)
       for node in running.configuration.nodes(in: left) {
         let isOwn = node.id?.value == running.state.localNode
         problems.append(problem(PmxcfsState.Absence.left.message, on: isOwn ? nil : node.label))
@@ -41,7 +41,7 @@ extension SafeEditor {
   private func membersWithoutPmxcfs(in file: Configuration) -> [String] {
     func offline() -> [String] {
       // If corosync no longer answers, no node is known to be a member.
-      guard let names = ProxmoxMembers.here()?.offlineNodes, !names.isEmpty,
+      guard let names = localMachine.proxmoxMembers()?.offlineNodes, !names.isEmpty,
         let state = try? clusterState()
       else { return [] }
       let others = file.nodes(in: state.joinedIDs.subtracting([state.localNode]))
@@ -65,7 +65,7 @@ extension SafeEditor {
     return labels.filter { label in
       if let machine = survey?[label] { return machine.facts.proxmox != nil }
       // Without the cluster's /etc/pve, a node also lacks the keys with which root logs in.
-      return !BoundedFileSystem().isMissing(FilePath("/etc/pve/nodes/\(label)"))
+      return !localMachine.files.isMissing(FilePath("/etc/pve/nodes/\(label)"))
     }
   }
 }

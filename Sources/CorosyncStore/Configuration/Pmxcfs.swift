@@ -49,7 +49,7 @@ public struct Pmxcfs: Sendable {
   }
 
   /// The file that shows if the cluster is quorate.
-  var members: FilePath { root.appending(".members") }
+  package var members: FilePath { root.appending(".members") }
 
   /// The folder for records that all nodes have to see.
   var sharedRecords: FilePath { root.appending("priv").appending("corosync-edit") }

@@ -20,7 +20,7 @@ package struct ProxmoxMembers: Decodable {
   package let nodename: String?
 
   /// Returns nil if the bytes are not those of such a file.
-  init?(_ bytes: [UInt8]) {
+  package init?(_ bytes: [UInt8]) {
     guard let members = try? JSONReader.decode(Self.self, from: bytes) else { return nil }
     self = members
   }

@@ -86,7 +86,7 @@ final class TargetFile: Sendable {
     if case StoreError.call(let failure) = error { failedCall = failure }
 
     if let failedCall, failedCall.isOfDeadFileSystem {
-      let advice = isForChange ? SafeEditor.adviceWhilePmxcfsHangs() : nil
+      let advice = isForChange ? Invocation.machine.adviceWhilePmxcfsHangs() : nil
       return CommandError(.files, failedCall.description, hints: [advice].compactMap(\.self))
     }
     let isDefaultFile = files.file == nil
@@ -211,6 +211,7 @@ extension TargetFile {
       path: path, configuration: configuration.withoutSecrets, state: state,
       reason: reasonForNoCluster,
       linkCounters: cluster?.linkCounters(of: configuration) ?? [],
-      selection: try dryRunEditor().runningLinkSelection())
+      selection: try dryRunEditor().runningLinkSelection(),
+      ownAddresses: state.map { _ in Invocation.machine.addresses })
   }
 }

@@ -64,7 +64,8 @@ struct SyncCommand: ChangingCommand {
 
   private func refuseIfOtherKeyExists(_ key: [UInt8], for bytes: [UInt8]) throws(CommandError) {
     do {
-      try MachineWorker.pathToFill(with: key, for: Configuration(Document(bytes)))
+      try MachineWorker.pathToFill(
+        with: key, for: Configuration(Document(bytes)), in: BoundedFileSystem())
     } catch {
       throw CommandError(.files, "\(error)")
     }
@@ -72,7 +73,8 @@ struct SyncCommand: ChangingCommand {
 
   private func put(_ key: [UInt8], for bytes: [UInt8]) throws(CommandError) {
     do {
-      let path = try MachineWorker.put(key: key, for: Configuration(Document(bytes)))
+      let path = try MachineWorker.put(
+        key: key, for: Configuration(Document(bytes)), in: BoundedFileSystem())
       if let path { console.note("\(escaped(path)) made, mode 0400") }
     } catch {
       throw CommandError(.files, "the file is in place, but the authkey is not: \(error)")

@@ -138,7 +138,7 @@ extension CommandGuess {
     },
     CommandGuess("delnode|remove-node, node|nodes leave|\(remove)", to: "remove a node") {
       // Proxmox VE expects the node to be powered off, and refuses --stop without --with-files.
-      let stop = ClusterJob.separatesNodes(path: nil) ? [] : $0.onCluster("--stop")
+      let stop = Invocation.machine.separatesNodes(path: nil) ? [] : $0.onCluster("--stop")
       return "node remove \([$0.node] + stop)"
     },
     CommandGuess("set-ip|change-ip, node set|move|ip|addr|address|set-ip|renumber|\(change)") {

@@ -26,6 +26,8 @@ struct TwinMachine: MachineEnvironment {
   }
 
   func workloads() -> Workloads { Workloads() }
+  func workloadFiles() -> WorkloadFileReader? { nil }
+  func pacemakerFacts() -> PacemakerFacts? { nil }
 
   // MARK: The network
 
@@ -39,8 +41,6 @@ struct TwinMachine: MachineEnvironment {
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] { paths.map { _ in resultOfProbes } }
   func hasLivePath(among paths: [PathProbe.Ends]) -> Bool { probe(paths).contains { !$0.isDead } }
   func log(_ line: String) {}
-
-  func answering(_ addresses: [IPAddress]) -> Set<IPAddress> { [] }
 
   func seemDown(_ machines: [[SSHTarget]]) -> [Bool] { machines.map { _ in true } }
 
@@ -59,6 +59,10 @@ struct TwinMachine: MachineEnvironment {
   var clusterLog: ProxmoxClusterLogWriter { ProxmoxClusterLogWriter { _, _ in } }
 
   func hostKeys(of node: String) -> [String] { [] }
+
+  func proxmoxMembers() -> ProxmoxMembers? { nil }
+  func pmxcfsState() -> PmxcfsState? { nil }
+  func pmxcfsGroups() -> PmxcfsGroups { PmxcfsGroups(listing: "") }
 
   func managementAddress(of node: String) -> String? { nil }
 
@@ -116,6 +120,16 @@ struct TwinMachine: MachineEnvironment {
   // MARK: corosync
 
   var isCorosyncStopped: Bool { false }
+  var daemonClient: (any ClusterRuntime)? { nil }
+  var fileOfRunningDaemon: FilePath? { nil }
+
+  func hostOfDaemon() -> HostOfDaemon {
+    HostOfDaemon(
+      name: identity.host, clusterNameInPmxcfs: nil, hasUsualKey: false, socketsOfDaemon: [],
+      deviceStatus: { nil })
+  }
+
+  func hasHadQuorum(loggedWith settings: LogSettings) -> Bool? { nil }
 
   func versionMismatch(loggedWith settings: LogSettings) -> VersionMismatch? { nil }
 
@@ -147,7 +161,12 @@ struct TwinMachine: MachineEnvironment {
 
   func examine(logAge: Double) -> MachineState { report() }
 
+  var files: any FileSystem { LocalFileSystem() }
+  var liveFile: String { daemonFile }
+
   func isUnwritable(_ path: String) -> Bool { false }
+  func isExecutable(_ path: String) -> Bool { RealMachineEnvironment().isExecutable(path) }
+  func read(_ path: String) throws -> [UInt8] { try FileReader.read(path) }
 
   func stateDirectory(at path: FilePath?) throws(StoreError) -> StateDirectory {
     try StateDirectory(ofThisUserAt: path ?? "/nonexistent")
@@ -166,6 +185,7 @@ struct TwinMachine: MachineEnvironment {
   func perform(_ task: DeviceTask) throws -> [UInt8] { throw Errno.notSupported }
   func perform(_ task: PacemakerTask) throws -> [UInt8] { throw Errno.notSupported }
   func perform(_ task: PmxcfsTask) throws { throw Errno.notSupported }
+  func putPacemakerKey(_ key: [UInt8]) throws { throw Errno.notSupported }
   func putPacemakerAside() throws -> String? { throw Errno.notSupported }
   func restorePacemaker(from folder: String) throws { throw Errno.notSupported }
 }

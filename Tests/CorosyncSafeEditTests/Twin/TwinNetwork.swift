@@ -1,3 +1,4 @@
+import CorosyncConf
 import CorosyncStore
 import SystemPackage
 
@@ -9,6 +10,17 @@ struct TwinNetwork: MachineNetwork {
 
   var clock: any StoreClock { SystemClock() }
   var addresses: [AssignedAddress] { [] }
+  var interfaces: [NetworkInterface] { [] }
+
+  func traffic() -> [String: (received: Double, sent: Double)] { [:] }
+  func pingProbe(from local: IPAddress, to remote: IPAddress) -> (any PingProbe)? { nil }
+  func arpListener(on interface: String, own address: IPAddress) -> ARPListener? { nil }
+
+  func answering(_ addresses: [IPAddress], within limit: Duration)
+    -> BackgroundResult<Set<IPAddress>>
+  {
+    BackgroundResult(onThread: false) { [] }
+  }
 
   func endpoints(for requests: [LinkEndpoint.Request]) -> [LinkEndpoint] { [] }
 

@@ -60,31 +60,44 @@ extension World.State {
   }
 }
 
-/// Without a ``SimulatedVotequorum``, a daemon does not answer these calls.
-extension SimulatedProgram: QuorumRuntime {
+extension SimulatedProgram {
   func quorumStatus(within limit: Duration) throws(RuntimeError) -> QuorumStatus? {
-    world.state.withLock { state in
-      guard let votes = state.votequorum(of: node) else { return nil }
+    guard let file = try corosync(.votequorumInitialize, within: limit).loaded else { return nil }
+    return world.state.withLock { state in
+      guard let quorum = state.clusterState(seenBy: node).quorum else { return nil }
       let hasDevice = state.nodes[node].device.isRunning
       var flags: QuorumStatus.Flags = hasDevice ? [.deviceRegistered, .deviceAlive] : []
-      if votes.isQuorate { flags.insert(.quorate) }
-      if votes.hasTwoNode { flags.insert([.twoNode, .waitForAll]) }
-      if votes.isDeviceCasting { flags.insert(.deviceCastsVote) }
+      if quorum.isQuorate { flags.insert(.quorate) }
+      if quorum.hasTwoNode == true { flags.insert([.twoNode, .waitForAll]) }
+      if quorum.device == .cast { flags.insert(.deviceCastsVote) }
+      let place = state.place(of: node)
       return QuorumStatus(
-        nodeID: UInt32(node + 1), nodeVotes: 1, expectedVotes: votes.expected,
-        highestExpectedVotes: votes.expected, totalVotes: votes.total, quorum: votes.needed,
-        flags: flags, deviceVotes: votes.deviceVotes, deviceName: hasDevice ? "Qdevice" : nil)
+        nodeID: UInt32(place + 1), nodeVotes: file.votes[place] ?? 0,
+        expectedVotes: quorum.expectedVotes, highestExpectedVotes: quorum.expectedVotes,
+        totalVotes: quorum.totalVotes, quorum: quorum.quorum, flags: flags,
+        deviceVotes: state.votequorum(of: node)?.deviceVotes ?? file.deviceVotes,
+        deviceName: hasDevice ? "Qdevice" : nil)
     }
   }
 
   func setExpectedVotes(_ votes: UInt32, within limit: Duration) throws(RuntimeError) -> Bool {
+    guard let own = try quorumStatus(within: limit), votes / 2 + 1 <= own.totalVotes else {
+      return false
+    }
     world.state.withLock { state in
-      guard let own = state.votequorum(of: node), votes / 2 + 1 <= own.total else { return false }
       for member in state.nodes[node].corosync.members {
+        state.nodes[member].corosync.expectedVotes = votes
         state.site?.votequorums?[member]?.expect(votes)
       }
       state.noteChange()
-      return true
     }
+    return true
+  }
+
+  /// A simulated corosync-qdevice always unregisters as it ends, so only a running one is there.
+  func unregisterDevice(named name: String, within limit: Duration) throws(RuntimeError) -> Bool {
+    guard try quorumStatus(within: limit)?.deviceName == name else { return false }
+    world.state.withLock { $0.nodes[node].device.isRunning = false }
+    return true
   }
 }

@@ -39,7 +39,7 @@ extension SimulatedProgram {
 }
 
 extension World.State {
-  fileprivate func diagnostics(of node: Int) -> MachineDiagnostics {
+  func diagnostics(of node: Int) -> MachineDiagnostics {
     let own = nodes[node]
     var diagnostics = MachineDiagnostics(
       time: 0, manager: .systemd, services: units(of: own), interfaces: interfaces(of: node),

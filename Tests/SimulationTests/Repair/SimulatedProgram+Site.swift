@@ -28,11 +28,6 @@ extension SimulatedProgram {
     world.state.withLock { $0.site?.machines[node].hasRoute(to: address) } ?? true
   }
 
-  func answering(_ addresses: [IPAddress]) -> Set<IPAddress> {
-    let site = world.state.withLock { $0.site }
-    return Set(addresses.filter { site?.machine(at: $0.description, from: node) != nil })
-  }
-
   /// Returns the machine that ssh reaches, or this one without a target; nil if none answers.
   func machine(at target: SSHTarget?) -> Int? {
     guard let target else { return node }

@@ -84,7 +84,11 @@ import Testing
       } on: { event, state in
         guard case .verifying(version: 11) = event else { return }
         _ = state.start("outage", on: 0) { number in
-          while cluster.nodes[0].pmxcfs?.content != cluster.nodes[0].content {
+          // While the command has the lock, it would still notice the loss, and roll back.
+          while let pmxcfs = cluster.nodes[0].pmxcfs,
+            pmxcfs.content != cluster.nodes[0].content
+              || !pmxcfs.files.isMissing(SimulatedPmxcfs.lock)
+          {
             cluster.world.wait(number, for: .time(cluster.world.now + 50))
           }
           cluster.change { $0.begin(Networks.Outage(network: Networks.new)) }

@@ -59,7 +59,11 @@ import Testing
         if !asksNodes { options.reach = nil }
         let context = editor.context.with(options: options)
         let start = world.now
-        world.state.withLock { $0.nodes[2].corosync.linkStarts[1] = start + delay }
+        world.state.withLock { state in
+          // A single slow answer would take the whole pause.
+          state.isPunctual = true
+          state.nodes[2].corosync.linkStarts[1] = start + delay
+        }
         PauseAfterStep(localNode: context.localNode, members: context.members).run(after: step)
         return world.now - start
       }

@@ -5,7 +5,7 @@ import Synchronization
 @testable import CorosyncSafeEdit
 
 /// The votes that the members of a daemon have announced.
-extension SimulatedProgram: VoteRuntime {
+extension SimulatedProgram {
   func votes(of id: NodeID, within limit: Duration) throws(RuntimeError) -> NodeVotes? {
     let place = Int(id.rawValue) - 1
     return world.state.withLock { state in

@@ -157,7 +157,7 @@ extension DropNewKeys: JobOrder {
 
 extension PutPacemakerKey: JobOrder {
   func perform(by worker: MachineWorker) throws -> Done {
-    try PacemakerFacts.putKey(Array(key))
+    try worker.machine.putPacemakerKey(Array(key))
     return Done()
   }
 }

@@ -21,7 +21,9 @@ struct MachineRepairer {
       throw NodeRefusal("corosync was not killed, because it has ended meanwhile")
     }
     // A daemon that stalls often gives no answer for longer than a query waits, so its logs decide.
-    let hasHadQuorum = report.configuration.flatMap { QuorumSinceBoot.here($0.logging.settings) }
+    let hasHadQuorum = report.configuration.flatMap {
+      machine.hasHadQuorum(loggedWith: $0.logging.settings)
+    }
     guard hasHadQuorum == false, report.cluster?.isQuorate != true else {
       throw NodeRefusal("corosync was not killed, because it may have quorum by now")
     }

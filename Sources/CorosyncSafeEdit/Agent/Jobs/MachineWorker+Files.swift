@@ -12,7 +12,7 @@ extension MachineWorker {
   @discardableResult
   package static func put(
     key: [UInt8], for configuration: Configuration, access: FileAccess? = nil,
-    in files: any FileSystem = BoundedFileSystem()
+    in files: any FileSystem
   ) throws -> String? {
     guard let path = try pathToFill(with: key, for: configuration, in: files) else { return nil }
     try files.putKey(key, at: FilePath(path), access: access)
@@ -24,7 +24,7 @@ extension MachineWorker {
   @discardableResult
   package static func pathToFill(
     with key: [UInt8], for configuration: Configuration,
-    in files: any FileSystem = BoundedFileSystem()
+    in files: any FileSystem
   ) throws -> String? {
     guard let path = configuration.pathForReceivedKey else { return nil }
     return try holds(key, path, files) ? nil : path

@@ -87,7 +87,8 @@ final class NodeReader {
     guard let cluster = live.cluster else { throw NodeRefusal.noDaemon }
     return RunningKeys(
       try RunningConfiguration.read(
-        from: cluster, release: live.release(), within: LocalDaemonProcess.askLimit))
+        from: cluster, host: machine.hostOfDaemon, release: live.release(),
+        within: LocalDaemonProcess.askLimit))
   }
 
   func pendingRestart() throws -> PendingRestart? {
@@ -162,11 +163,12 @@ final class NodeReader {
 
   func latencies() throws -> [UInt32: Double] {
     let editor = try editor()
-    guard RuntimeTrait.isEnabled, let node = try editor.clusterState()?.localNode else {
+    guard let cluster = editor.cluster, let node = try editor.clusterState()?.localNode else {
       return [:]
     }
-    let watcher = LinkWatcher.start(try editor.liveConfiguration(), from: node)
-    return watcher?.watch(where: { _ in false }).paths.lowestLatencies ?? [:]
+    let watcher = LinkWatcher(
+      try editor.liveConfiguration(), from: node, on: cluster, machine.network)
+    return watcher.watch(where: { _ in false }).paths.lowestLatencies
   }
 
   func lookUp(_ request: NameLookups.Request) throws -> NameLookups {

@@ -28,7 +28,7 @@ struct RepairFactsReader {
     var facts = RepairFacts()
     let running = machine.daemon.flatMap {
       try? RunningConfiguration.read(
-        from: $0, release: .newest, within: LocalDaemonProcess.askLimit)
+        from: $0, host: machine.hostOfDaemon, release: .newest, within: LocalDaemonProcess.askLimit)
     }
     if let running { addLoadedKeys(of: running, to: &facts) }
     let isRunning = running != nil

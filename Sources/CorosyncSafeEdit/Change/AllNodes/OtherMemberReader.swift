@@ -87,7 +87,7 @@ struct OtherMemberReader: ReadsLocalNode {
     var names: Set<String?> = [live.totem.clusterName?.value]
     if let bytes = runningName?.stringBytes { names.insert(String(decoding: bytes, as: UTF8.self)) }
     let own = thisMachine(in: state).node(in: live)
-    let resolver = localNode.host?.resolver ?? .system
+    let resolver = localNode.host?.resolver ?? localMachine.resolver
     resolver?.prefetch(live.hostNames)
     return { [names] node in
       ExpectedNodeIdentity(

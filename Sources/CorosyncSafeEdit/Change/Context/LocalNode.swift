@@ -97,7 +97,8 @@ extension ReadsLocalNode {
   func runningKeys(of daemon: any ClusterRuntime) throws(SafeEditError) -> RunningConfiguration {
     try rethrowing(
       RunningConfiguration.read(
-        from: daemon, release: localNode.release, within: localNode.timeLimit),
+        from: daemon, host: localMachine.hostOfDaemon, release: localNode.release,
+        within: localNode.timeLimit),
       as: SafeEditError.cluster)
   }
 }

@@ -1,13 +1,12 @@
 import CorosyncConf
 import CorosyncRuntime
 public import CorosyncStore
-import Glibc
 import SystemPackage
 
 extension StoreAndDaemon {
   /// Returns options whose default timeout allows for the timers of the running daemon.
   func allowingForTimers(_ options: EditOptions) -> EditOptions {
-    options.allowingForTimers(inFileAt: cluster == nil ? nil : daemonFile)
+    options.allowingForTimers(inFileAt: cluster == nil ? nil : daemonFile, on: machine)
   }
 
   /// Returns an editor for the file, with access to the files and names that the daemon reads on
@@ -56,7 +55,7 @@ extension SafeEditor {
   ) throws(StoreError) -> SafeEditor {
     let live = try StoreAndDaemon(path: path, command: command)
     var options = options
-    options.nodeSetup.lacksProgram = access(OwnExecutable.path.string, X_OK) != 0
+    options.nodeSetup.lacksProgram = !live.machine.isExecutable(OwnExecutable.path.string)
     // On Proxmox VE the local copies need the program. Without it, only the shared file is written:
     // that reaches all nodes too, but they have no guards to roll it back.
     options.nodeSetup.changesOwnCopies = !options.nodeSetup.lacksProgram

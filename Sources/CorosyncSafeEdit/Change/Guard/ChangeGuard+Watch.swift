@@ -1,7 +1,6 @@
 import CorosyncConf
 import CorosyncRuntime
 package import CorosyncStore
-import Glibc
 package import SystemPackage
 
 /// The time before a guard takes a change over.
@@ -21,7 +20,7 @@ extension ChangeGuard {
   /// Watches over a change in the journal of `live`.
   static func watch(over id: EntryID, in live: StoreAndDaemon) throws {
     // The daemon may be down at the moment, but this is still its file.
-    guard let cluster = live.cluster ?? LocalCluster.ofThisMachine() else { return }
+    guard let cluster = live.cluster ?? live.machine.daemonClient else { return }
     var options = live.allowingForTimers(EditOptions(reachingFrom: live.machine))
     options.nodeSetup.machine = live.machine
     let context = SafeEditor(
@@ -95,19 +94,20 @@ extension ChangeGuard {
   ///
   /// A unit that has outlasted its change is removed.
   package static func openChange(state: FilePath?) throws -> EntryID? {
-    let journal = Journal(
-      directory: try StateDirectory(ofThisUserAt: state),
-      process: ProcessFacts(id: getpid(), command: command), clock: SystemClock())
-    GuardUnit().removeIfUnused(by: journal)
-    // systemd also starts the guard on a machine that has left its cluster.
-    if BoundedFileSystem().isMissing(FilePath(LocalDaemonProcess.file())) {
-      if try !journal.openEntriesOfAllFiles().contains(where: \.isOfAllNodes) { return nil }
-    }
-    return try openChange(in: StoreAndDaemon(path: nil, state: state, command: command))
+    try openChange(state: state, on: RealMachineEnvironment())
   }
 
-  static func openChange(in live: StoreAndDaemon) throws -> EntryID? {
-    try live.store.openEntries().first(where: \.isOfAllNodes)?.id
+  static func openChange(state: FilePath?, on machine: any MachineEnvironment) throws -> EntryID? {
+    let journal = Journal(
+      directory: try machine.stateDirectory(at: state),
+      process: ProcessFacts(id: machine.identity.process, command: command), clock: machine.clock)
+    machine.guardUnit?.removeIfUnused(by: journal)
+    // systemd also starts the guard on a machine that has left its cluster.
+    if machine.files.isMissing(FilePath(machine.liveFile)) {
+      if try !journal.openEntriesOfAllFiles().contains(where: \.isOfAllNodes) { return nil }
+    }
+    let live = try machine.live(path: nil, state: state, command: command)
+    return try live.store.openEntries().first(where: \.isOfAllNodes)?.id
   }
 }
 
@@ -131,7 +131,7 @@ extension StoreAndDaemon {
 
   /// Returns the process that holds a change but is stopped or hangs; nil if there is none.
   func stoppedHolder(of id: EntryID) -> Int32? {
-    machine.stoppedHolder(of: id, in: store.journal) { Self.isLeftBehind($0, in: store.journal) }
+    machine.stoppedHolder(of: id, in: store.journal) { isLeftBehind($0) }
   }
 
   /// True if an agent still has the new content in the file while a member runs the rollback
@@ -139,17 +139,16 @@ extension StoreAndDaemon {
   ///
   /// The state of the process does not show this: an agent that hangs sleeps just like one that
   /// waits for work.
-  private static func isLeftBehind(_ entry: JournalEntry, in journal: Journal) -> Bool {
-    guard entry.process.command == ChangeGuard.agentCommand,
-      let cluster = LocalCluster.ofThisMachine()
+  private func isLeftBehind(_ entry: JournalEntry) -> Bool {
+    let journal = store.journal
+    guard entry.process.command == ChangeGuard.agentCommand, let cluster = machine.daemonClient,
+      let status = try? machine.files.status(at: entry.file)
     else { return false }
 
-    var status = stat()
-    guard stat(entry.file.string, &status) == 0 else { return false }
-    let secondsSinceWrite = time(nil) - status.st_mtim.tv_sec
-    guard secondsSinceWrite >= secondsBeforeHang else { return false }
+    let timeSinceWrite = .seconds(store.clock.now().secondsSince1970) - status.modified
+    guard timeSinceWrite >= .seconds(Self.secondsBeforeHang) else { return false }
 
-    guard let bytes = try? FileReader.read(entry.file.string) else { return false }
+    guard let bytes = try? machine.read(entry.file.string) else { return false }
     let hasNewContent = bytes == (try? journal.newBytes(of: entry.id))
     guard hasNewContent, let state = try? cluster.state(within: .seconds(2)) else {
       return false

@@ -215,9 +215,7 @@ extension ChangeGuard {
 
   /// True if corosync now runs with another file, and so will never load this one.
   private var daemonUsesOtherFile: Bool {
-    guard cluster is LocalCluster, let path = LocalDaemonProcess.find()?.realPath else {
-      return false
-    }
+    guard let path = machine?.fileOfRunningDaemon else { return false }
     return path != entry.file
   }
 }

@@ -307,7 +307,8 @@ struct ContentLoader: ReadsLocalNode {
   {
     if perChange.checks.acceptsDeadLinks { return nil }
     return NewLinkTrial.run(
-      of: configuration, on: cluster, before: before, now: now, isOfProxmox: store.isOfProxmox)
+      of: configuration, on: cluster, localMachine.network, before: before, now: now,
+      isOfProxmox: store.isOfProxmox)
   }
 
   /// True for a dead link if the change accepts those.

@@ -5,7 +5,8 @@ extension SafeEditor {
   package func runningLinkSelection() throws -> LinkSelection? {
     guard let cluster else { return nil }
     let running = try RunningConfiguration.read(
-      from: cluster, release: options.release, within: LocalDaemonProcess.askLimit)
+      from: cluster, host: localMachine.hostOfDaemon, release: options.release,
+      within: LocalDaemonProcess.askLimit)
     // The map shows a reloaded mode as if it were in use. Only root can read the journal, which
     // has the former one.
     let pending = try? pendingRestart()

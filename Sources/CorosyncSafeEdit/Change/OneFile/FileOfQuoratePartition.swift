@@ -1,6 +1,7 @@
 import CorosyncConf
 import CorosyncStore
 import FoundationEssentials
+import SystemPackage
 
 /// The file that the quorate partition runs, for a node whose corosync is stopped.
 ///
@@ -27,7 +28,9 @@ struct FileOfQuoratePartition: UsesEditContext {
     // The preparation of the change reports a content that can't be made or read.
     guard let wanted = request.configuration(over: live, context), wanted.document.isWellFormed
     else { return nil }
-    let destinations = wanted.nodesBesidesThisMachine.map { reach.destination(of: $0) }
+    let destinations = wanted.nodes(besides: context.localMachine.thisMachine).map {
+      reach.destination(of: $0)
+    }
     let (machines, unreachable) = reach.machinesWithoutPassword(at: destinations).valuesAndErrors()
     let members = machines.filter { machine in
       machine.report.cluster?.isQuorate == true && !machine.report.hasAndRunsExample
@@ -111,7 +114,7 @@ struct FileOfQuoratePartition: UsesEditContext {
       detail = " (\(first)\(changes.count > 1 ? ", and \(changes.count - 1) more" : ""))"
     }
     let advice =
-      if ThisMachine().node(in: file) == nil {
+      if localMachine.thisMachine.node(in: file) == nil {
         "make the change on \(firstName) first, and then here"
       } else {
         "to bring this node back, \(onMember("corosync-edit doctor --fix")); then make the change"
@@ -120,7 +123,7 @@ struct FileOfQuoratePartition: UsesEditContext {
   }
 
   private func requireThatNodeCanJoin() throws(SafeEditError) {
-    if ThisMachine().node(in: file) == nil {
+    if localMachine.thisMachine.node(in: file) == nil {
       throw .objected([
         refusal(
           "with a file that does not list this machine",
@@ -179,8 +182,9 @@ extension EditContext {
   /// True if a content would take this machine to another cluster, with a configuration of
   /// Pacemaker that is not from there.
   func bringsForeignCIB(by bytes: [UInt8]) throws(SafeEditError) -> Bool {
-    guard cluster == nil, LocalDaemonProcess.startsWith(store.file), PacemakerFacts.here() != nil
-    else {
+    guard cluster == nil else { return false }
+    let usualFile = try? localMachine.files.resolve(FilePath(LocalDaemonProcess.defaultFile))
+    guard store.file.realPath == usualFile, localMachine.pacemakerFacts() != nil else {
       return false
     }
     return try !liveConfiguration().isOfSameCluster(as: configuration(bytes))

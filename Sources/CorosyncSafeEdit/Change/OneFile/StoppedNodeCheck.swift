@@ -13,10 +13,11 @@ struct StoppedNodeCheck {
   func check(_ edit: PreparedEdit) throws(SafeEditError) -> [String] {
     // A syntax error can hide the nodes.
     let former = edit.live.document.isWellFormed ? edit.live : edit.candidate
-    let formerPeers = ThisMachine().node(in: former) == nil ? [] : former.nodesBesidesThisMachine
+    let machine = reach.machine.thisMachine
+    let formerPeers = machine.node(in: former) == nil ? [] : former.nodes(besides: machine)
     // On a new machine, only the new file knows the cluster.
     let isNewMachine = formerPeers.isEmpty
-    let peers = isNewMachine ? edit.candidate.nodesBesidesThisMachine : formerPeers
+    let peers = isNewMachine ? edit.candidate.nodes(besides: machine) : formerPeers
     var unreachable: [UnreachableNode] = []
     var running: [String] = []
     var stopped: [String] = []
@@ -87,9 +88,9 @@ extension EditContext {
 }
 
 extension Configuration {
-  /// All nodes but the one that this machine is.
-  var nodesBesidesThisMachine: [Node] {
-    let own = ThisMachine().node(in: self)
+  /// Returns all nodes but the one that this machine is.
+  func nodes(besides machine: ThisMachine) -> [Node] {
+    let own = machine.node(in: self)
     return nodes.filter { $0 !== own }
   }
 }

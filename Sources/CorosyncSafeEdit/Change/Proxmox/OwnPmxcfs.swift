@@ -5,7 +5,7 @@ extension SafeEditor {
   /// Returns the reason why this node's pmxcfs is not in the cluster; nil if none is known, and
   /// without Proxmox VE.
   func ownPmxcfsFault() -> String? {
-    guard var pmxcfs = PmxcfsState.here() else { return nil }
+    guard var pmxcfs = localMachine.pmxcfsState() else { return nil }
     // A corosync that does not answer is a problem of its own.
     pmxcfs.awaitJoin { (try? clusterState())?.quorum?.isQuorate == true }
     return pmxcfs.absence?.message

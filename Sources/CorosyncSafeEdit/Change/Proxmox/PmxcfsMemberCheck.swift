@@ -73,7 +73,7 @@ struct PmxcfsMemberCheck: ReadsLocalNode {
     return objection
   }
 
-  fileprivate static func wayOut(on node: Node) -> String {
+  private static func wayOut(on node: Node) -> String {
     "if the change can't wait, make it with --force \(name) on a node whose pmxcfs works, such as "
       + escaped(node.label)
   }
@@ -95,16 +95,18 @@ extension SafeEditor {
   package func requireWorkingPmxcfs() throws(SafeEditError) {
     _ = try context.pmxcfsMemberCheck.run(keeping: liveConfiguration().nodeIDs)
   }
+}
 
+extension PmxcfsMemberCheck {
   /// Returns where a change can be made while this node's `/etc/pve` hangs; nil if that is unknown.
   ///
   /// This asks only corosync, because the host keys of the other nodes are in `/etc/pve`.
-  package static func adviceWhilePmxcfsHangs() -> String? {
-    let machine = MachineState.here()
-    guard let file = machine.configuration, let own = machine.cluster?.node,
-      let groups = try? PmxcfsGroups.here()
+  static func adviceWhilePmxcfsHangs(on machine: any MachineEnvironment) -> String? {
+    let report = machine.report()
+    guard let file = report.configuration, let own = report.cluster?.node,
+      let groups = try? machine.pmxcfsGroups()
     else { return nil }
     let others = groups.synchronized.subtracting([NodeID(rawValue: own)])
-    return file.nodes(in: others).first.map(PmxcfsMemberCheck.wayOut)
+    return file.nodes(in: others).first.map(wayOut)
   }
 }

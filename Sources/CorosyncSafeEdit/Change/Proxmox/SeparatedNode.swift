@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncStore
+import SystemPackage
 
 /// A node of Proxmox VE that a recorded change has made stand alone, and that has not joined again.
 ///
@@ -12,6 +13,9 @@ package struct SeparatedNode: Equatable, Sendable {
 
   /// The links that the cluster has now.
   private let links: [LinkNumber]
+
+  /// The management address of this node, through which the other can join; nil if it is unknown.
+  private let member: String?
 
   /// Returns nil if the change is no separation, or if the node is in the file again.
   init?(by change: ChangesOfOneCommand, in store: ConfigurationStore) throws(StoreError) {
@@ -32,6 +36,9 @@ package struct SeparatedNode: Equatable, Sendable {
     }
     votes = node.votes?.value
     links = live.links
+    let members = try? store.journal.directory.fileSystem.contentIfPresent(of: Pmxcfs().members)
+    let ownName = store.journal.process.node?.prefix { $0 != "." } ?? ""
+    member = members.flatMap { ProxmoxMembers($0) }?.address(of: String(ownName))
   }
 
   /// Returns the nodes that the recorded changes have separated, the oldest first.
@@ -60,7 +67,6 @@ package struct SeparatedNode: Equatable, Sendable {
 
   /// Returns the objection to listing the node again, with the way to bring it back.
   func objection(isForcible: Bool) -> Objection {
-    let member = ProxmoxMembers.here()?.address(of: String(hostName().prefix { $0 != "." }))
     let join = PvecmCommand.add(through: member, links: links, addresses: addresses, votes: votes)
     let node = escaped(name)
     return Objection(

@@ -24,7 +24,8 @@ struct DeviceReadiness {
     var readiness = DeviceReadiness()
     // A shorter list is not worth a prompt for a password.
     reach.isInteractive = false
-    let own = change.state?.localNode ?? ThisMachine().node(in: change.new)?.id?.value
+    let own =
+      change.state?.localNode ?? change.localMachine.thisMachine.node(in: change.new)?.id?.value
     let (machines, _) = reach.machines(
       at: change.new.nodes.map { reach.destination(of: $0) }, from: own,
       state: change.store.journal.directory.path)

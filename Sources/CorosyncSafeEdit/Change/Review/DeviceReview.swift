@@ -48,7 +48,7 @@ extension DeviceReview {
     let cluster = old == nil && change.isLoaded ? change.cluster : nil
     do {
       faults += try DevicePreflight.objections(
-        to: settings(of: device, differingFrom: old), addedTo: cluster)
+        to: settings(of: device, differingFrom: old), addedTo: cluster, on: change.localMachine)
     } catch {
       review.shown.warn(["could not check that corosync accepts a quorum device: \(error)"])
     }

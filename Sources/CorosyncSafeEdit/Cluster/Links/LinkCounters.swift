@@ -1,5 +1,6 @@
 package import CorosyncConf
 import CorosyncRuntime
+import CorosyncStore
 
 /// The counters of a link from this node to another one, which run from the start of corosync.
 ///
@@ -51,7 +52,7 @@ extension ClusterRuntime {
   package func linkCounters(
     of configuration: Configuration, waiting limit: Duration = LocalDaemonProcess.askLimit
   ) -> [LinkCounters] {
-    (try? (self as? LocalCluster)?.linkCounters(of: configuration, within: limit)) ?? []
+    (try? linkCounters(of: configuration, within: limit)) ?? []
   }
 }
 
@@ -63,18 +64,18 @@ extension ClusterState {
   }
 }
 
-extension LocalCluster {
+extension ClusterRuntime {
   /// Returns the counters of the links to those nodes of a file that corosync knows.
   func linkCounters(
     of configuration: Configuration, within limit: Duration
   ) throws(RuntimeError) -> [LinkCounters] {
     guard configuration.totem.transport == .knet else { return [] }
     let nodes = configuration.nodes.compactMap(\.id?.value)
-    let deadline = ContinuousClock.now + limit
-    let local = try daemon.localNodeID(within: deadline.remaining)
+    let deadline = clock.uptime() + limit
+    let local = try localNode(within: limit)
     var all: [LinkCounters] = []
-    for node in Set(nodes).sorted() where node.rawValue != local {
-      for link in (try? links(to: node, until: deadline)) ?? [] {
+    for node in Set(nodes).sorted() where node != local {
+      for link in (try? links(to: node, within: clock.remaining(until: deadline))) ?? [] {
         if let counters = counters(of: link, to: node, until: deadline) { all.append(counters) }
       }
     }
@@ -83,12 +84,12 @@ extension LocalCluster {
 
   /// Returns nil if a counter is missing, because the link may have been removed just now.
   private func counters(
-    of link: ClusterState.Link, to node: NodeID, until deadline: ContinuousClock.Instant
+    of link: ClusterState.Link, to node: NodeID, until deadline: Duration
   ) -> LinkCounters? {
     func count(_ name: String) -> UInt64? {
       let path = "stats.knet.node\(node).link\(link.number).\(name)"
       guard let key = CmapKey(bytes: path.utf8) else { return nil }
-      return try? daemon.value(of: key, in: .statistics, within: deadline.remaining)?.unsigned
+      return try? statistic(key, within: clock.remaining(until: deadline))?.unsigned
     }
     guard let sent = count("tx_ping_packets"), let pongs = count("rx_pong_packets"),
       let pings = count("rx_ping_packets"), let downs = count("down_count"),

@@ -20,9 +20,11 @@ final class LinkWatcher {
   private var pingInterval: Duration { .milliseconds(paths.count <= 8 ? 25 : 75) }
 
   /// The time limit of questions that corosync does not answer while it synchronizes.
-  private static let answerLimit = Duration.seconds(2)
+  static let answerLimit = Duration.seconds(2)
 
-  private let cluster: LocalCluster
+  private let cluster: any ClusterRuntime
+  private let network: any MachineNetwork
+  private var clock: any StoreClock { network.clock }
   private let configuration: Configuration
 
   /// The last reading of corosync's counters; empty if it did not answer.
@@ -30,13 +32,13 @@ final class LinkWatcher {
   private var paths: [PathSample]
 
   /// The probe of each of the ``paths``, at the same index; nil if a path can't be pinged.
-  private var probes: [ICMPPingProbe?] = []
+  private var probes: [(any PingProbe)?] = []
 
   /// The name and the listener of the interface with each of this node's addresses.
   private var interfaces: [String: (name: String, listener: ARPListener?)] = [:]
 
-  /// The process id of corosync; nil if it does not run.
-  private let process: Int32?
+  /// The process of corosync; nil if it does not run, or if its stalls don't matter.
+  private let process: LocalDaemonProcess?
 
   /// The time for which corosync has not been able to run, and the longest such time.
   private var stall = Duration.zero
@@ -45,38 +47,29 @@ final class LinkWatcher {
   /// True if corosync was too busy for the last question; any other failure is no sign of that.
   private var isDaemonBusy = false
 
-  /// Reads the counters and opens the sockets for the paths from the node `local`; returns nil in a
-  /// build that can't connect to corosync.
+  /// Reads the counters and opens the sockets for the paths from the node `local`.
   ///
-  /// `resolve` gives the address of a value in the file, for when corosync tells none.
-  static func start(
-    _ configuration: Configuration, from local: NodeID,
+  /// Stalls of corosync are noticed only with its `process`. `resolve` gives the address of a value
+  /// in the file, for when corosync tells none.
+  init(
+    _ configuration: Configuration, from local: NodeID, on cluster: any ClusterRuntime,
+    _ network: any MachineNetwork, process: LocalDaemonProcess? = nil,
     resolve: (String) -> IPAddress? = { IPAddress($0) }
-  ) -> LinkWatcher? {
-    guard let cluster = LocalCluster.ofThisMachine() else { return nil }
-    let process = LocalDaemonProcess.find()?.processID
-    let counters = (try? cluster.linkCounters(of: configuration, within: answerLimit)) ?? []
-    let watcher = LinkWatcher(configuration, on: cluster, process: process, counters: counters)
-    // If corosync reports no links, the file says which paths there are.
-    if counters.isEmpty { watcher.paths = watcher.pathsInFile(from: local, resolve: resolve) }
-    watcher.openSockets()
-    return watcher
-  }
-
-  private init(
-    _ configuration: Configuration, on cluster: LocalCluster, process: Int32?,
-    counters: [LinkCounters]
   ) {
     self.configuration = configuration
     self.cluster = cluster
+    self.network = network
     self.process = process
-    self.counters = counters
+    counters = cluster.linkCounters(of: configuration, waiting: Self.answerLimit)
     paths = counters.map(\.link).map { link in
       PathSample(
         peer: link.peer.rawValue, link: link.number.rawValue,
         localAddress: link.localAddress?.description,
         remoteAddress: link.remoteAddress?.description)
     }
+    // If corosync reports no links, the file says which paths there are.
+    if counters.isEmpty { paths = pathsInFile(from: local, resolve: resolve) }
+    openSockets()
   }
 
   private func pathsInFile(from local: NodeID, resolve: (String) -> IPAddress?) -> [PathSample] {
@@ -97,12 +90,12 @@ final class LinkWatcher {
   private func openSockets() {
     probes = paths.map { path in
       guard let local = path.local, let remote = path.remote else { return nil }
-      return ICMPPingProbe(from: local, to: remote)
+      return network.pingProbe(from: local, to: remote)
     }
-    let all = NetworkInterface.all()
+    let all = network.interfaces
     for local in Set(paths.compactMap(\.local)) {
       guard let interface = all.first(with: local) else { continue }
-      interfaces["\(local)"] = (interface.name, ARPListener(on: interface.name, own: local))
+      interfaces["\(local)"] = (interface.name, network.arpListener(on: interface.name, own: local))
     }
   }
 
@@ -113,8 +106,8 @@ final class LinkWatcher {
   func watch(
     where matter: (PathSample) -> Bool = { _ in true }, hadTrouble: () -> Bool = { false }
   ) -> LinkMeasurement {
-    let start = ContinuousClock.now
-    let traffic = NetworkInterface.traffic()
+    let start = clock.uptime()
+    let traffic = network.traffic()
     let retransmitsAtStart = totalRetransmits
     var members = look(for: paths.isEmpty ? 0 : Self.secondsOfFirstLook)
     let hasSuspectPath = paths.filter(matter).contains { path in
@@ -127,13 +120,11 @@ final class LinkWatcher {
       let silent = paths.filter(\.isSilent).compactMap(\.remote)
       // Silent addresses are probed during the second look, so that dead ones cost no time
       // afterwards.
-      let answering = BackgroundResult(onThread: true) {
-        ReachabilityProbe.answering(silent, within: .seconds(4))
-      }
+      let answering = network.answering(silent, within: .seconds(4))
       members = look(for: secondsOfSecondLook)
       deadAddresses = Set(silent).subtracting(answering.value)
     }
-    let seconds = (ContinuousClock.now - start) / .seconds(1)
+    let seconds = (clock.uptime() - start) / .seconds(1)
     note(trafficSince: traffic, seconds: seconds)
     noteAnswersToTCP(skipping: deadAddresses)
     let daemonAnswers = members != nil
@@ -161,11 +152,11 @@ final class LinkWatcher {
     // About six rounds of a look also send a large ping.
     let roundsPerLargePing = max(1, rounds / 6)
     // On a busy machine, the rounds take longer than planned.
-    let deadline = ContinuousClock.now + .seconds(2 * seconds)
-    for round in 0..<rounds where ContinuousClock.now < deadline {
+    let deadline = clock.uptime() + .seconds(2 * seconds)
+    for round in 0..<rounds where clock.uptime() < deadline {
       for probe in probes { probe?.send() }
       if round.isMultiple(of: roundsPerLargePing) {
-        for probe in probes { probe?.sendBig() }
+        for probe in probes { probe?.sendBig(upTo: .max) }
         askForOwnAddresses()
       }
       rest()
@@ -190,8 +181,8 @@ final class LinkWatcher {
     var awaited = probes.compactMap(\.self)
     let hasSilentPath = !awaited.allSatisfy(\.hasAnswer)
     if hasSilentPath, isNodeOffline { awaited.removeAll { !$0.hasAnswer } }
-    let deadline = ContinuousClock.now + .milliseconds(1500)
-    while awaited.contains(where: \.isWaiting), ContinuousClock.now < deadline { rest() }
+    let deadline = clock.uptime() + .milliseconds(1500)
+    while awaited.contains(where: \.isWaiting), clock.uptime() < deadline { rest() }
   }
 
   /// True if a peer is not a member; false if all are, or if corosync does not answer at once.
@@ -203,7 +194,7 @@ final class LinkWatcher {
   /// Waits for one ping interval, notes whether corosync is stalled, and collects the answers.
   private func rest() {
     cluster.rest(for: pingInterval)
-    switch process.flatMap(ProcessStatus.init)?.halt {
+    switch process?.halt {
     case .signal, .disk: stall += pingInterval
     default: stall = .zero
     }
@@ -220,7 +211,7 @@ final class LinkWatcher {
     let former = counters
     counters = []
     if state != nil {
-      counters = (try? cluster.linkCounters(of: configuration, within: Self.answerLimit)) ?? []
+      counters = cluster.linkCounters(of: configuration, waiting: Self.answerLimit)
     }
     let addresses = Set(paths.flatMap { [$0.local, $0.remote] }.compactMap(\.self))
     for interface in interfaces.values { interface.listener?.collect(from: addresses) }
@@ -253,7 +244,7 @@ final class LinkWatcher {
 
   /// Gives each path the traffic of its interface in the busier direction, in megabits a second.
   private func note(trafficSince old: [String: (received: Double, sent: Double)], seconds: Double) {
-    let new = NetworkInterface.traffic()
+    let new = network.traffic()
     for index in paths.indices {
       guard let name = paths[index].localAddress.flatMap({ interfaces[$0]?.name }),
         let old = old[name], let new = new[name]
@@ -269,7 +260,7 @@ final class LinkWatcher {
   private func noteAnswersToTCP(skipping deadAddresses: Set<IPAddress>) {
     let silent = paths.indices.filter { paths[$0].isSilent }
     let untested = silent.compactMap { paths[$0].remote }.filter { !deadAddresses.contains($0) }
-    let answering = ReachabilityProbe.answering(untested, within: .milliseconds(500))
+    let answering = network.answering(untested, within: .milliseconds(500)).value
     for index in silent {
       paths[index].answersTCP = paths[index].remote.map(answering.contains) ?? false
     }
@@ -286,8 +277,7 @@ final class LinkWatcher {
 
   /// Returns the pauses in the keys `stats.schedmiss.N.*`.
   private func recordedPauses() -> [LinkMeasurement.SchedulingPause] {
-    let entries = try? cluster.daemon.entries(
-      prefix: "stats.schedmiss.", in: .statistics, within: Self.answerLimit)
+    let entries = try? cluster.statistics(prefix: "stats.schedmiss.", within: Self.answerLimit)
     func seconds(in suffix: String) -> [Double] {
       let matching = (entries ?? []).filter { $0.key.description.hasSuffix(suffix) }
       return matching.map { entry in
@@ -307,8 +297,7 @@ final class LinkWatcher {
 
   /// The number of messages that this node has sent again; nil if corosync does not answer.
   private var totalRetransmits: Int? {
-    let value = try? cluster.daemon.value(
-      of: "stats.srp.mcast_retx", in: .statistics, within: Self.answerLimit)
+    let value = try? cluster.statistic("stats.srp.mcast_retx", within: Self.answerLimit)
     return value?.unsigned.map { Int(clamping: $0) }
   }
 
@@ -317,21 +306,14 @@ final class LinkWatcher {
     return max(0, total - earlierTotal)
   }
 
-  /// The line in which the kernel counts how often the main thread of corosync has gone to sleep.
-  private var contextSwitches: ArraySlice<UInt8>? {
-    guard let process, let status = try? FileReader.read("/proc/\(process)/status", limit: 1 << 16)
-    else { return nil }
-    let lines = status.split(separator: UInt8(ascii: "\n"))
-    return lines.last { $0.starts(with: "voluntary_ctxt".utf8) }
-  }
-
   /// Returns true if the main thread of corosync wakes up within some seconds, as it does for each
   /// token.
   private func isAlive() -> Bool {
-    let first = contextSwitches
+    guard let process else { return false }
+    let first = process.contextSwitches
     for _ in 0..<30 {
       cluster.rest(for: .milliseconds(100))
-      if contextSwitches != first { return true }
+      if process.contextSwitches != first { return true }
     }
     return false
   }

@@ -28,17 +28,20 @@ struct NewLinkTrial {
   }
 
   /// Tries the links of a configuration that corosync has just loaded; nil if it has no new ones,
-  /// or if `cluster` is not a daemon of this machine.
+  /// or if `cluster` does not count their packets.
   static func run(
-    of configuration: Configuration, on cluster: any ClusterRuntime, before: ClusterState?,
-    now: ClusterState?, isOfProxmox: Bool
+    of configuration: Configuration, on cluster: any ClusterRuntime, _ network: any MachineNetwork,
+    before: ClusterState?, now: ClusterState?, isOfProxmox: Bool
   ) -> NewLinkTrial? {
-    guard let before, let now, cluster is LocalCluster else { return nil }
+    guard let before, let now else { return nil }
     let addsLink = !Set(configuration.links).isSubset(of: before.links.map(\.number))
     guard configuration.totem.transport == .knet, addsLink else { return nil }
     let hasUnprovenPath = now.links.contains { !$0.isConnected || before.isNew($0) }
-    guard hasUnprovenPath, let watcher = LinkWatcher.start(configuration, from: before.localNode)
-    else { return nil }
+    guard hasUnprovenPath else { return nil }
+    // A daemon that is too busy to answer gets the trial, which then relies on its own pings.
+    let counters = try? cluster.linkCounters(of: configuration, within: LinkWatcher.answerLimit)
+    if counters?.isEmpty == true { return nil }
+    let watcher = LinkWatcher(configuration, from: before.localNode, on: cluster, network)
     func trial(of paths: [PathSample]) -> NewLinkTrial {
       NewLinkTrial(paths, of: configuration, before: before, isOfProxmox: isOfProxmox)
     }

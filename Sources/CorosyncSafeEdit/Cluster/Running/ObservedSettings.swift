@@ -64,7 +64,8 @@ struct ObservedSettings: Codable, Hashable, Sendable {
 extension ObservedSettings {
   /// Asks a daemon; `keys` is what is left of its map.
   static func read(
-    from daemon: any ClusterRuntime, besides keys: Configuration, within limit: Duration
+    from daemon: any ClusterRuntime, besides keys: Configuration, host: () -> HostOfDaemon,
+    within limit: Duration
   )
     throws(RuntimeError) -> ObservedSettings
   {
@@ -79,9 +80,7 @@ extension ObservedSettings {
     if let status = try daemon.runningQuorum() {
       observed.quorum = try Quorum.read(from: daemon, with: status, within: limit)
     }
-    if let daemon = daemon as? LocalCluster {
-      try observed.addDetails(of: daemon, state, besides: keys, within: limit)
-    }
+    try observed.addDetails(of: daemon, state, besides: keys, host: host, within: limit)
     return observed
   }
 

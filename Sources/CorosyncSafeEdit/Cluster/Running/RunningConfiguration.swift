@@ -49,10 +49,11 @@ struct RunningConfiguration {
   /// The ``keys``, with the deleted ones that can be recovered, and stand-ins for the others.
   var configuration: Configuration { recovered?.configuration ?? keysFromFile }
 
-  /// Reads the keys of this node's daemon.
-  static func read(from daemon: any ClusterRuntime, release: Release, within limit: Duration)
-    throws(RuntimeError) -> RunningConfiguration
-  {
+  /// Reads the keys of this node's daemon; `host` is called only if the map is damaged.
+  static func read(
+    from daemon: any ClusterRuntime, host: () -> HostOfDaemon, release: Release,
+    within limit: Duration
+  ) throws(RuntimeError) -> RunningConfiguration {
     let map = try daemon.configuration(within: limit)
     let keys = Configuration(cmap: map, release: release, withUsers: true)
     var isDamaged = false
@@ -67,7 +68,8 @@ struct RunningConfiguration {
       }
     }
     let observed =
-      isDamaged ? try ObservedSettings.read(from: daemon, besides: keys, within: limit) : nil
+      isDamaged
+      ? try ObservedSettings.read(from: daemon, besides: keys, host: host, within: limit) : nil
     return RunningConfiguration(keys, map: map, isDamaged: isDamaged, observed: observed)
   }
 

@@ -1,18 +1,6 @@
 import CorosyncConf
 import CorosyncRuntime
 
-/// A running daemon that also reports the votes of the other members.
-protocol VoteRuntime: Sendable {
-  /// Returns the votes of a node that is or was a member; nil for any other node.
-  func votes(of node: NodeID, within limit: Duration) throws(RuntimeError) -> NodeVotes?
-}
-
-extension LocalCluster: VoteRuntime {
-  func votes(of node: NodeID, within limit: Duration) throws(RuntimeError) -> NodeVotes? {
-    try daemon.votes(of: node.rawValue, within: limit)
-  }
-}
-
 /// The votes and quorum options that the members run, whatever their files say.
 struct RunningVotes {
   private let state: ClusterState
@@ -29,7 +17,7 @@ struct RunningVotes {
 
   /// Takes the votes of each member from the daemon, since each has read them from its own file.
   mutating func addVotes(from daemon: (any ClusterRuntime)?) throws(RuntimeError) {
-    guard let daemon = daemon as? any VoteRuntime, state.quorum != nil else { return }
+    guard let daemon, state.quorum != nil else { return }
     let joined = state.joinedIDs
     for (place, member) in settings.members.enumerated() where joined.contains(member.id) {
       guard let votes = try daemon.votes(of: member.id, within: LocalDaemonProcess.askLimit)

@@ -23,13 +23,11 @@ package enum LeftoverDevice {
   /// Unregisters the device of a dead corosync-qdevice on this node; returns false if there is none.
   static func unregister(from daemon: (any ClusterRuntime)?) throws(RuntimeError) -> Bool {
     let limit = LocalDaemonProcess.askLimit
-    guard let cluster = daemon as? LocalCluster, let status = try cluster.runningQuorum() else {
-      return false
-    }
+    guard let daemon, let status = try daemon.runningQuorum() else { return false }
     let isDead = isRegistered(in: status) && !status.flags.contains(.deviceAlive)
     guard isDead else { return false }
-    let isConfigured = try cluster.value(of: "quorum.device.model", within: limit) != nil
+    let isConfigured = try daemon.value(of: "quorum.device.model", within: limit) != nil
     if isConfigured { return false }
-    return try cluster.daemon.unregisterDevice(named: name, within: limit)
+    return try daemon.unregisterDevice(named: name, within: limit)
   }
 }

@@ -9,7 +9,8 @@ extension MachineDiagnostics {
   static func loadedConfiguration(insteadOf file: Configuration?) -> Configuration? {
     guard let cluster = LocalCluster.ofThisMachine(),
       let running = try? RunningConfiguration.read(
-        from: cluster, release: .newest, within: .seconds(2))
+        from: cluster, host: RealMachineEnvironment().hostOfDaemon, release: .newest,
+        within: .seconds(2))
     else { return file }
     let match = file.map(running.match) ?? .different
     return match == .different ? running.configuration : file
@@ -19,10 +20,13 @@ extension MachineDiagnostics {
   static func watch(
     _ file: Configuration, from node: NodeID?, _ names: [String: [String]]
   ) -> LinkMeasurement? {
-    let cluster = LocalCluster.ofThisMachine()
-    let node = node ?? (try? cluster?.state(within: LocalDaemonProcess.askLimit))?.localNode
-    let watcher = node.flatMap { LinkWatcher.start(file, from: $0, resolve: names.address) }
-    return watcher?.watch(hadTrouble: {
+    guard let cluster = LocalCluster.ofThisMachine(),
+      let node = node ?? (try? cluster.state(within: LocalDaemonProcess.askLimit))?.localNode
+    else { return nil }
+    let watcher = LinkWatcher(
+      file, from: node, on: cluster, KernelNetwork(), process: LocalDaemonProcess.find(),
+      resolve: names.address)
+    return watcher.watch(hadTrouble: {
       // Trouble in the log of the last minute makes the watch last longer.
       let log = MachineEventLog.here(
         since: LocalDateTime(seconds: LocalDateTime.now.seconds - 60), file.logging.settings)

@@ -5,7 +5,7 @@ import Glibc
 ///
 /// corosync sends about one small ping a second on each link. That is too few to see a loss of some
 /// percent within seconds, and says nothing about big frames.
-final class ICMPPingProbe {
+final class ICMPPingProbe: PingProbe {
   private struct Ping {
     let size: Int
     let sent: Double

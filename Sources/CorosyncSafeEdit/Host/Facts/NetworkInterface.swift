@@ -31,9 +31,6 @@ package struct NetworkInterface: Codable, Sendable, Hashable {
 
   func has(_ address: IPAddress) -> Bool { addresses.contains { $0.address == address } }
 
-  /// Returns the networks in which this machine has an address.
-  package static func networks() -> [IPNetwork] { all().flatMap(\.addresses).compactMap(\.network) }
-
   /// Returns the interfaces of this machine in the order of the kernel; empty if they can't be
   /// read.
   static func all() -> [NetworkInterface] { indexed().map(\.interface) }

@@ -5,6 +5,25 @@ import CorosyncStore
 struct KernelNetwork: MachineNetwork {
   var clock: any StoreClock { SystemClock() }
   var addresses: [AssignedAddress] { AssignedAddress.all() }
+  var interfaces: [NetworkInterface] { NetworkInterface.all() }
+
+  func traffic() -> [String: (received: Double, sent: Double)] { NetworkInterface.traffic() }
+
+  func pingProbe(from local: IPAddress, to remote: IPAddress) -> (any PingProbe)? {
+    ICMPPingProbe(from: local, to: remote)
+  }
+
+  func arpListener(on interface: String, own address: IPAddress) -> ARPListener? {
+    ARPListener(on: interface, own: address)
+  }
+
+  func answering(_ addresses: [IPAddress], within limit: Duration)
+    -> BackgroundResult<Set<IPAddress>>
+  {
+    BackgroundResult(onThread: !addresses.isEmpty) {
+      ReachabilityProbe.answering(addresses, within: limit)
+    }
+  }
 
   func endpoints(for requests: [LinkEndpoint.Request]) -> [LinkEndpoint] {
     guard !requests.isEmpty, let snapshot = NetworkSnapshot.here() else { return [] }

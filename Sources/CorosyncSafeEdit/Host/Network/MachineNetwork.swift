@@ -1,3 +1,4 @@
+import CorosyncConf
 import CorosyncStore
 
 /// The interfaces, routes and sockets of a machine.
@@ -6,6 +7,20 @@ import CorosyncStore
 protocol MachineNetwork: Sendable {
   var clock: any StoreClock { get }
   var addresses: [AssignedAddress] { get }
+  var interfaces: [NetworkInterface] { get }
+
+  /// Returns the bytes that each interface has received and sent, by its name.
+  func traffic() -> [String: (received: Double, sent: Double)]
+
+  /// Prepares pings from one address to another; nil if this process may not send any.
+  func pingProbe(from local: IPAddress, to remote: IPAddress) -> (any PingProbe)?
+
+  /// Listens on the interface with an own address; nil if it has no ARP, or that is not allowed.
+  func arpListener(on interface: String, own address: IPAddress) -> ARPListener?
+
+  /// Begins to find those of the addresses at which a machine answers TCP.
+  func answering(_ addresses: [IPAddress], within limit: Duration)
+    -> BackgroundResult<Set<IPAddress>>
 
   /// Describes this machine's ends of some links, without those that it can't.
   func endpoints(for requests: [LinkEndpoint.Request]) -> [LinkEndpoint]
@@ -16,6 +31,25 @@ protocol MachineNetwork: Sendable {
   /// Opens the sockets, which keep the reservation until they close.
   func startRehearsal(_ request: RehearsalSockets.Request, under reservation: any PortReservation)
     throws -> any RunningRehearsal
+}
+
+/// The pings on one path; ``ICMPPingProbe`` sends real ones.
+protocol PingProbe: AnyObject {
+  /// Sends a small ping.
+  func send()
+
+  /// Sends a ping of the largest size that the route takes, up to a limit in bytes.
+  func sendBig(upTo limit: Int)
+
+  /// Reads the answers that have come.
+  func collect()
+
+  /// True if the last small ping has no answer yet.
+  var isWaiting: Bool { get }
+
+  /// True if any ping has been answered.
+  var hasAnswer: Bool { get }
+  var result: ICMPPingStatistics { get }
 }
 
 /// The right to bind corosync's ports on a machine; it ends with the last reference to it.
@@ -33,6 +67,9 @@ protocol RunningRehearsal: Sendable {
 }
 
 extension MachineNetwork {
+  /// The networks in which this machine has an address.
+  var networks: [IPNetwork] { interfaces.flatMap(\.addresses).compactMap(\.network) }
+
   /// Waits until the rehearsal of another command has closed its sockets, which corosync may need.
   ///
   /// The wait is bounded, because a suspended process must not block changes. No other rehearsal

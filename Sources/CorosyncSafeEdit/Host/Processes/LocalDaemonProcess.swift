@@ -24,6 +24,17 @@ package struct LocalDaemonProcess: Sendable {
   /// The time since 1970 at which the daemon started; nil if it has ended.
   var startTime: Duration? { ProcessStatus(of: processID)?.startTime }
 
+  /// The reason why the daemon can't run; nil if it can, or has ended.
+  var halt: ProcessStatus.HaltReason? { ProcessStatus(of: processID)?.halt }
+
+  /// The line in which the kernel counts how often the main thread has gone to sleep.
+  var contextSwitches: ArraySlice<UInt8>? {
+    let status = try? FileReader.read("/proc/\(processID)/status", limit: 1 << 16)
+    return status?.split(separator: UInt8(ascii: "\n")).last {
+      $0.starts(with: "voluntary_ctxt".utf8)
+    }
+  }
+
   /// True if a file is known to be as it was when the daemon started.
   func startedWithFile(at path: String) -> Bool {
     guard let changed = statusChangeTime(of: path), let startTime else { return false }

@@ -95,7 +95,7 @@ extension AddressesInNetwork {
           addresses: machine.report.ipAddresses, details: machine.report.assignedAddresses)
       }
     }
-    found.floating = Set(PacemakerFacts.here()?.floatingAddresses ?? [])
+    found.floating = Set(editor.localMachine.pacemakerFacts()?.floatingAddresses ?? [])
     found.alternatives = found.unusedNetworks(around: own, in: state)
     return found
   }

@@ -42,7 +42,7 @@ package struct NewcomerFileSender {
   package func send() throws {
     let live = try editor.liveConfiguration()
     var key: Data?
-    if withKey, let path = live.keyPath { key = Data(try FileReader.read(path)) }
+    if withKey, let path = live.keyPath { key = Data(try editor.localMachine.read(path)) }
     let files = FilesForNewcomer(
       configuration: Data(live.document.bytes), key: key,
       command: editor.store.journal.process.command)

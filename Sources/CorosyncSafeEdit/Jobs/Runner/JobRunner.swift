@@ -46,8 +46,9 @@ public struct JobRunner: Sendable {
     observer: any EditObserver
   ) throws(StoreError) {
     StandardDescriptors.reserve()
-    let options = options.allowingForTimers(inFileAt: LocalDaemonProcess.find()?.configurationFile)
     let machine = options.reach?.machine ?? RealMachineEnvironment()
+    let options = options.allowingForTimers(
+      inFileAt: machine.fileOfRunningDaemon?.string, on: machine)
     try self.init(on: machine, for: origin, path: path, state: state, options, observer)
   }
 

@@ -1,5 +1,5 @@
 import CorosyncConf
-package import CorosyncStore
+import CorosyncStore
 import FoundationEssentials
 import SystemPackage
 
@@ -7,9 +7,7 @@ extension ClusterJob {
   /// Returns true if the removal of a node with its files, on this machine, is a separation.
   ///
   /// `path` is the file that the user has named; nil for none.
-  package static func separatesNodes(
-    path: String?, in files: any FileSystem = LocalFileSystem()
-  ) -> Bool {
+  static func separatesNodes(path: String?, in files: any FileSystem) -> Bool {
     let ownFiles = [nil, Pmxcfs().sharedFile.string, Pmxcfs().nodeCopy.string]
     return ownFiles.contains(path) && (try? files.status(at: Pmxcfs.database)) != nil
   }

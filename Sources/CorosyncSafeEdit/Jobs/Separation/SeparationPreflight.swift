@@ -31,7 +31,7 @@ struct SeparationPreflight {
     let host = RenamedHost(
       ownName, in: file, addresses: context.runner.machine.addresses,
       lacksDirectory: context.runner.state.fileSystem.isMissing(directory)
-    ) { Resolver.system?.addresses(of: $0) }
+    ) { context.runner.machine.resolver?.addresses(of: $0) }
     return host?.node.label
   }
 

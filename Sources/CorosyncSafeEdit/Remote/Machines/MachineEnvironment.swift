@@ -5,7 +5,8 @@ import SystemPackage
 
 /// All that commands, agents and guards use of the machine on which they run.
 ///
-/// ``RealMachineEnvironment`` is the real one; tests simulate others.
+/// ``RealMachineEnvironment`` is the real one; tests simulate others. Code that reads the machine in
+/// another way is skipped or misled there, so `LayerTests` forbids that.
 protocol MachineEnvironment: Sendable {
   var clock: any StoreClock { get }
 
@@ -22,6 +23,18 @@ protocol MachineEnvironment: Sendable {
 
   /// True if a file exists, and not even root can write to it.
   func isUnwritable(_ path: String) -> Bool
+
+  /// The disks, and `/etc/pve` with a time limit.
+  var files: any FileSystem { get }
+
+  /// True if this user can run a file.
+  func isExecutable(_ path: String) -> Bool
+
+  /// Returns the content of a file; a pmxcfs that hangs makes it throw, not wait.
+  func read(_ path: String) throws -> [UInt8]
+
+  /// The path of the file that ``live(path:state:command:)`` finds by default.
+  var liveFile: String { get }
 
   // MARK: The network, and other machines
 
@@ -43,9 +56,6 @@ protocol MachineEnvironment: Sendable {
   /// Returns true at the first of the paths that is not dead, without waiting for the others.
   func hasLivePath(among paths: [PathProbe.Ends]) -> Bool
 
-  /// Returns those of the addresses at which a machine answers within a second.
-  func answering(_ addresses: [IPAddress]) -> Set<IPAddress>
-
   /// Returns for each machine if it is silent at all of its ssh targets, which takes only a moment.
   ///
   /// This decides what is worth waiting for. It is no proof, because the user's ssh configuration
@@ -58,6 +68,9 @@ protocol MachineEnvironment: Sendable {
   /// Returns the ssh options with which this machine knows the host key of a node.
   func hostKeys(of node: String) -> [String]
 
+  /// Returns the cluster as pmxcfs describes it; nil if there is no pmxcfs that answers.
+  func proxmoxMembers() -> ProxmoxMembers?
+
   /// Returns the address at which Proxmox VE manages a node; nil if it knows none.
   func managementAddress(of node: String) -> String?
 
@@ -68,6 +81,12 @@ protocol MachineEnvironment: Sendable {
   /// pmxcfs has noticed. Returns false if it stays read-only although corosync has quorum.
   @discardableResult
   func awaitPmxcfs() -> Bool
+
+  /// Returns the state of this machine's pmxcfs; nil without Proxmox VE.
+  func pmxcfsState() -> PmxcfsState?
+
+  /// Asks corosync for the members of the process groups of pmxcfs.
+  func pmxcfsGroups() throws(Objection) -> PmxcfsGroups
 
   /// Finds the members whose pmxcfs hangs or has left the cluster; `local` is this node.
   func pmxcfs(ofMembers members: [Node], from local: NodeID, by reach: NodeReach?)
@@ -114,6 +133,23 @@ protocol MachineEnvironment: Sendable {
 
   /// Returns the programs that run on top of this machine's corosync.
   func workloads() -> Workloads
+
+  /// Returns a new reader of the files of those programs; nil to read none.
+  func workloadFiles() -> WorkloadFileReader?
+
+  /// Returns the state of Pacemaker; nil if it neither runs nor has a configuration.
+  func pacemakerFacts() -> PacemakerFacts?
+
+  /// A client of corosync, even if none runs now; nil if this program can't talk to corosync.
+  var daemonClient: (any ClusterRuntime)? { get }
+
+  /// The path of the running corosync's file, with all links resolved; nil if none runs.
+  var fileOfRunningDaemon: FilePath? { get }
+
+  func hostOfDaemon() -> HostOfDaemon
+
+  /// Returns whether corosync has had quorum since the last boot; nil if its logs don't tell.
+  func hasHadQuorum(loggedWith settings: LogSettings) -> Bool?
 
   /// True if no corosync runs; false also for one that hangs.
   var isCorosyncStopped: Bool { get }
@@ -178,6 +214,9 @@ protocol MachineEnvironment: Sendable {
   /// Moves Pacemaker's configuration away; returns the folder that has it, nil if there was none.
   func putPacemakerAside() throws -> String?
   func restorePacemaker(from folder: String) throws
+
+  /// Writes the key with which Pacemaker reaches its remote nodes.
+  func putPacemakerKey(_ key: [UInt8]) throws
 }
 
 typealias AgentCommand = (executable: Executable, arguments: [String])

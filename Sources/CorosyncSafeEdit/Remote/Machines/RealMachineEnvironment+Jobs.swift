@@ -32,6 +32,8 @@ extension RealMachineEnvironment {
   func separationFacts() -> SeparationFacts { .here() }
   func perform(_ task: PmxcfsTask) throws { try task.perform() }
 
+  func putPacemakerKey(_ key: [UInt8]) throws { try PacemakerFacts.putKey(key) }
+
   func putPacemakerAside() throws -> String? { try PacemakerFacts.putConfigurationAside() }
 
   func restorePacemaker(from folder: String) throws {

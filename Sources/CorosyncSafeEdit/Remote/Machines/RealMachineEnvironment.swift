@@ -10,6 +10,11 @@ struct RealMachineEnvironment: MachineEnvironment {
     access(path, W_OK) != 0 && [EROFS, EPERM].contains(errno)
   }
 
+  func isExecutable(_ path: String) -> Bool { access(path, X_OK) == 0 }
+  func read(_ path: String) throws -> [UInt8] { try FileReader.readInTime(path) }
+  var files: any FileSystem { BoundedFileSystem() }
+  var liveFile: String { LocalDaemonProcess.file() }
+
   var clock: any StoreClock { SystemClock() }
   var addresses: [IPAddress] { NetworkInterface.addresses() }
   var network: any MachineNetwork { KernelNetwork() }
@@ -29,17 +34,23 @@ struct RealMachineEnvironment: MachineEnvironment {
     try StoreAndDaemon(path: path, state: state, command: command)
   }
 
-  var daemon: (any ClusterRuntime)? {
-    LocalDaemonProcess.find().flatMap { _ in LocalCluster.ofThisMachine() }
+  var daemon: (any ClusterRuntime)? { LocalDaemonProcess.find().flatMap { _ in daemonClient } }
+  var daemonClient: (any ClusterRuntime)? { LocalCluster.ofThisMachine() }
+  var fileOfRunningDaemon: FilePath? { LocalDaemonProcess.find()?.realPath }
+
+  func hostOfDaemon() -> HostOfDaemon {
+    HostOfDaemon(
+      name: hostName(), clusterNameInPmxcfs: proxmoxMembers()?.clusterName,
+      hasUsualKey: !LocalFileSystem().isMissing(FilePath(CorosyncConf.Configuration.usualKeyPath)),
+      socketsOfDaemon: ProgramOnPort.boundByCorosync,
+      deviceStatus: { try? QdeviceStatusReader.status() })
   }
+
+  func hasHadQuorum(loggedWith settings: LogSettings) -> Bool? { QuorumSinceBoot.here(settings) }
 
   func probe(_ paths: [PathProbe.Ends]) -> [PathProbe.Result] { PathProbe(paths).run() }
   func hasLivePath(among paths: [PathProbe.Ends]) -> Bool { PathProbe(paths).findsLivePath() }
   func log(_ line: String) { SystemLog.add(line) }
-
-  func answering(_ addresses: [IPAddress]) -> Set<IPAddress> {
-    ReachabilityProbe.answering(addresses, within: .seconds(1))
-  }
 
   func seemDown(_ machines: [[SSHTarget]]) -> [Bool] {
     // All probes start before the first result is awaited, so that they run at the same time.
@@ -57,7 +68,11 @@ struct RealMachineEnvironment: MachineEnvironment {
 
   func hostKeys(of node: String) -> [String] { SSHCommand.hostKeys(of: node) }
 
-  func managementAddress(of node: String) -> String? { ProxmoxMembers.here()?.address(of: node) }
+  func proxmoxMembers() -> ProxmoxMembers? { .here() }
+  func pmxcfsState() -> PmxcfsState? { .here() }
+  func pmxcfsGroups() throws(Objection) -> PmxcfsGroups { try .here() }
+
+  func managementAddress(of node: String) -> String? { proxmoxMembers()?.address(of: node) }
 
   func certifiedAddresses(of node: String) -> [IPAddress] {
     ProxmoxNodeCertificate(of: node)?.addresses ?? []
@@ -112,6 +127,8 @@ struct RealMachineEnvironment: MachineEnvironment {
   }
 
   func workloads() -> Workloads { .here() }
+  func workloadFiles() -> WorkloadFileReader? { WorkloadFileReader() }
+  func pacemakerFacts() -> PacemakerFacts? { .here() }
 
   var isCorosyncStopped: Bool { LocalDaemonProcess.isStopped(LocalDaemonProcess.find()) }
 

@@ -88,7 +88,7 @@ package struct StoreAndDaemon: Sendable {
     self.cluster = cluster
     self.machine = machine
     reasonForNoCluster = cluster == nil ? "no running corosync was found on this machine" : nil
-    daemonFile = nil
+    daemonFile = machine.daemonFile
     release = { .newest }
   }
 

@@ -24,7 +24,7 @@ struct ExpectedNodeIdentity: Sendable {
 
   init(
     of node: Node, _ state: ClusterState?, own: Node?, key: String?,
-    clusterNames: Set<String?>, resolver: Resolver? = .system
+    clusterNames: Set<String?>, resolver: Resolver?
   ) {
     let id = node.id?.value
     self.id = id

@@ -31,7 +31,7 @@ struct AddressOptions: ParsableArguments {
   var isEmpty: Bool { addresses.isEmpty && network == nil }
 
   /// The networks whose sizes are known: the given one, or else those of this machine.
-  var knownNetworks: [IPNetwork] { network.map { [$0] } ?? NetworkInterface.networks() }
+  var knownNetworks: [IPNetwork] { network.map { [$0] } ?? Invocation.machine.networks }
 
   /// The options as they are typed.
   var words: [String] {

@@ -88,7 +88,7 @@ struct NodeAddCommand: ChangingCommand {
     return AddNode(
       name: name, id: nodeid.map { NodeID(rawValue: $0) }, addresses: addresses, votes: votes,
       formerIDs: Set(seen), allowsHostNames: keepNames
-    ).knowing(NetworkInterface.networks())
+    ).knowing(Invocation.machine.networks)
   }
 
   private var action: String { "Add \(redacted(name))" }

@@ -42,7 +42,9 @@ struct NodeRemoveCommand: ChangingCommand {
   }
 
   func run() throws {
-    if stop, withFiles, ClusterJob.separatesNodes(path: files.file) { return try separate() }
+    if stop, withFiles, Invocation.machine.separatesNodes(path: files.file) {
+      return try separate()
+    }
     let target = try TargetFile(files, console, for: change)
     let live = try target.configuration()
     let present = ifNeeded.isGiven ? node.filter { !live.lacksNode($0) } : node

@@ -40,13 +40,14 @@ struct QuorumExpectedCommand: CommandWithOutputOptions {
   func run() throws {
     Invocation.current.outliveTerminal()
     let target = try TargetFile(files, console, isDryRun: dryRun)
-    guard let cluster = target.cluster as? any QuorumRuntime & ClusterRuntime else {
+    guard let cluster = target.cluster else {
       throw CommandError(
         .daemon, "no quorum to change: \(target.reasonForNoCluster ?? "no cluster")")
     }
     let file = try target.configuration()
-    guard let change = try ExpectedVotesSetter.prepare(votes, configuration: file, on: cluster)
-    else {
+    let change = try ExpectedVotesSetter.prepare(
+      votes, configuration: file, on: cluster, resourceManager: Invocation.machine.resourceManager)
+    guard let change else {
       throw CommandError(
         .refused, "corosync runs without a quorum provider: there are no expected votes to set")
     }

@@ -100,7 +100,7 @@ struct NextStartTests {
     let access = FileAccess(user: geteuid(), group: getegid(), permissions: given)
     // A corosync that always encrypts needs the key although the file has no cipher.
     let file = Configuration(Document("totem {\nkeyfile: \(folder["key"])\n}\n"))
-    try MachineWorker.put(key: [1], for: file, access: access)
+    try MachineWorker.put(key: [1], for: file, access: access, in: BoundedFileSystem())
     #expect(try LocalFileSystem().status(at: FilePath(folder["key"])).permissions == mode)
   }
 

@@ -1,18 +1,12 @@
 import CorosyncConf
 import CorosyncRuntime
 
-/// A running daemon that also reports its links to nodes that are not members.
-protocol LinkRuntime: Sendable {
-  /// Returns the links to a node; throws if the daemon does not know the node.
-  func links(to node: NodeID, within limit: Duration) throws(RuntimeError) -> [ClusterState.Link]
-}
-
 extension ClusterState {
   /// Returns the state with the addresses that a daemon uses for the host names of offline nodes.
   func addingOfflineNodes(of file: Configuration, from daemon: (any ClusterRuntime)?)
     -> ClusterState
   {
-    guard let daemon = daemon as? any LinkRuntime, file.hasHostNames else { return self }
+    guard let daemon, file.hasHostNames else { return self }
     var state = self
     state.linksToOfflineNodes = file.nodeIDs.subtracting(joinedIDs).sorted().flatMap { node in
       // The file may have a node that the daemon has not loaded.
@@ -35,11 +29,5 @@ extension ClusterState {
       table[localNode] = [.lowest: own]
     }
     return table
-  }
-}
-
-extension LocalCluster: LinkRuntime {
-  func links(to node: NodeID, within limit: Duration) throws(RuntimeError) -> [ClusterState.Link] {
-    try links(to: node, until: .now + limit)
   }
 }

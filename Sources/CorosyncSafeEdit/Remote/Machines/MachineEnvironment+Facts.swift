@@ -1,0 +1,29 @@
+import CorosyncConf
+import CorosyncStore
+
+/// What follows from the requirements of a machine.
+extension MachineEnvironment {
+  /// The facts by which this machine is found among nodes, without asking corosync.
+  var thisMachine: ThisMachine {
+    ThisMachine(hostName: identity.host, addresses: addresses, resolver: resolver)
+  }
+
+  /// The program that starts the workloads of lost nodes; nil if there is none.
+  var resourceManager: String? { workloadFiles().flatMap { Workloads.manager(in: $0) } }
+
+  /// Returns those of the addresses at which a machine answers within a second.
+  func answering(_ addresses: [IPAddress]) -> Set<IPAddress> {
+    network.answering(addresses, within: .seconds(1)).value
+  }
+
+  /// Returns those of some members whose pmxcfs stays connected to corosync without getting files.
+  func unsynchronizedPmxcfs(among members: Set<NodeID>) throws(Objection) -> Set<NodeID> {
+    try PmxcfsGroups.nodesStayingUnsynchronized(among: members, on: clock, asking: pmxcfsGroups)
+  }
+
+  /// Returns nil unless the records in the default state directory show a finished separation.
+  func finishedSeparation() -> FinishedSeparation? {
+    guard let state = try? stateDirectory(at: nil), daemon == nil else { return nil }
+    return FinishedSeparation(in: state, pmxcfs: pmxcfsState())
+  }
+}
