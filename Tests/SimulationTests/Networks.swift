@@ -12,12 +12,15 @@ struct Networks {
   /// The network that a change brings into use.
   static let new = 2
 
-  /// The failure of a network, or of one node's NIC in it.
+  /// The failure of a network, of one node's NIC in it, or of the path between two nodes.
   struct Outage: Equatable {
     let network: Int
 
     /// The node whose NIC is down; nil for all nodes.
     var node: Int?
+
+    /// The only node that `node` can't reach; nil if it reaches none.
+    var peer: Int?
 
     /// True if it can strike at any moment, even while the cluster has no other network.
     var isRandom = false
@@ -34,8 +37,19 @@ struct Networks {
   static func address(of node: Int, in network: Int) -> String { "10.0.\(network).\(node + 1)" }
 
   func works(_ network: Int, at node: Int) -> Bool {
-    !outages.contains { $0.network == network && ($0.node == nil || $0.node == node) }
+    !outages.contains { outage in
+      outage.network == network && outage.peer == nil && (outage.node ?? node) == node
+    }
   }
+
+  /// True if packets pass between two nodes.
+  func works(_ network: Int, between first: Int, _ second: Int) -> Bool {
+    works(network, at: first) && works(network, at: second)
+      && !outages.contains { $0.network == network && Set([$0.node, $0.peer]) == [first, second] }
+  }
+
+  /// True if a node may reach only some of the nodes that reach each other.
+  var hasDeadPath: Bool { outages.contains { $0.peer != nil } }
 
   func isLossy(_ address: String) -> Bool {
     lossy.map { address.hasPrefix("10.0.\($0).") } ?? false
@@ -46,7 +60,7 @@ struct Networks {
     let parts = address.split(separator: ".").compactMap { Int($0) }
     guard parts.count == 4, Self.all.contains(parts[2]) else { return .untested }
     let (network, other) = (parts[2], parts[3] - 1)
-    return works(network, at: node) && works(network, at: other) ? .answered : .unresolved
+    return works(network, between: node, other) ? .answered : .unresolved
   }
 }
 
@@ -105,6 +119,7 @@ extension World.State {
     guard let own = workingLink(number, at: first), let other = workingLink(number, at: second)
     else { return false }
     if site?.separates(first, second) == true { return false }
+    if networks?.works(own.network, between: first, second) == false { return false }
     if site != nil, [first, second].contains(where: { own.addresses[$0] != other.addresses[$0] }) {
       return false
     }

@@ -344,7 +344,9 @@ extension World.State {
   ///
   /// As on real clusters, a node that reaches only some members does not displace the others.
   private var gatherOrder: [Int] {
-    guard site?.filters.isEmpty == false else { return Array(nodes.indices) }
+    guard site?.filters.isEmpty == false || networks?.hasDeadPath == true else {
+      return Array(nodes.indices)
+    }
     func rank(_ node: Int) -> (Int, Int) {
       (hasQuorum(node) ? 1 : 0, nodes[node].corosync.members.count)
     }
@@ -368,11 +370,24 @@ extension World.State {
   /// True if the members of a node are those that it can speak to, so that messages go around.
   func isWhole(_ node: Int) -> Bool {
     let members = nodes[node].corosync.members
+    guard members.allSatisfy({ nodes[$0].corosync.members == members }) else { return false }
+    if networks?.hasDeadPath == true { return members == nextMembership(of: node) }
     let strangers = nodes.indices.filter { other in
       members.contains { site?.separates($0, other) == true } && !members.contains(other)
     }
     return members == reachable(from: node, without: Set(strangers))
-      && members.allSatisfy { nodes[$0].corosync.members == members }
+  }
+
+  /// The members that a node would have after a ``gather()``, which may leave out nodes that it
+  /// reaches.
+  private func nextMembership(of node: Int) -> Set<Int> {
+    var isDone: Set<Int> = []
+    for first in gatherOrder where nodes[first].corosync.isRunning && !isDone.contains(first) {
+      let group = reachable(from: first, without: isDone).subtracting(isDone)
+      if group.contains(node) { return group }
+      isDone.formUnion(group)
+    }
+    return [node]
   }
 
   mutating func startCorosync(_ node: Int) {

@@ -58,7 +58,8 @@ extension World.State {
     guard holder(of: path.localEnd) != nil, let peer = holder(of: path.reversed.localEnd),
       !programs[peer.program].isStopped, nodes[node].side == nodes[peer.node].side
     else { return false }
-    guard let site else { return networks?.probe(path.remote, from: node) != .unresolved }
+    if networks?.probe(path.remote, from: node) == .unresolved { return false }
+    guard let site else { return true }
     return site.carries(IPAddress(path.local), at: node)
       && site.carries(IPAddress(path.remote), at: peer.node) && !site.separates(node, peer.node)
   }

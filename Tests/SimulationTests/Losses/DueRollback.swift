@@ -58,6 +58,6 @@ struct DueRollback {
   }
 
   private func works(_ network: Int, between first: Int, _ second: Int) -> Bool {
-    [first, second].allSatisfy { state.networks?.works(network, at: $0) != false }
+    state.networks?.works(network, between: first, second) != false
   }
 }

@@ -1,7 +1,8 @@
 /// A reason for which a change or its rollback may cost a member or quorum.
 ///
 /// A killed command, lost ssh, Ctrl-C and a deadline are none. Neither is an earlier failure that
-/// the cluster has survived. The comment of each case says when the ``LossJudge`` accepts it.
+/// the cluster has survived, or that showed before the user answered a question, even if it is a dead
+/// path that the acting node can't see. The comment of each case says when the ``LossJudge`` accepts it.
 enum Excuse: String, CaseIterable {
   /// One of the two nodes is down, or was not back yet when the reload was requested.
   ///

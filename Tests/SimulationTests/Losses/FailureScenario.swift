@@ -12,6 +12,8 @@ struct FailureScenario: Sendable {
     case series = "failure in a series"
     case job = "failure in a job"
     case twoEvents = "failure and a second event"
+    case question = "failure during a question"
+    case deadPath = "one dead path"
 
     /// The work that is most often harmful to roll back is listed twice.
     fileprivate var works: [Work] {
@@ -24,14 +26,22 @@ struct FailureScenario: Sendable {
       case .series: [.moveLink, .moveLink, .moveLink, .addTwoVotes]
       case .job: [.setUpDevice, .setUpDevice, .joinNode, .joinNode, .leaveNode]
       case .twoEvents: Kind.change.works + Kind.series.works + [.addNode]
+      case .question:
+        Kind.change.works + Kind.series.works + Kind.job.works
+          + [.removeLink, .removeLink, .removeLink, .leaveNode, .restart, .restart]
+      case .deadPath:
+        Kind.question.works.filter { $0 != .setTwoNode } + [
+          .addLink, .addLink, .addLink, .moveLink,
+        ]
       }
     }
   }
 
   enum Work {
     case addLink, addVote, setTwoNode, setHash, addNode, removeNode, addDevice, removeDevice
+    case removeLink
     case moveLink, addTwoVotes
-    case setUpDevice, joinNode, leaveNode
+    case setUpDevice, joinNode, leaveNode, restart
   }
 
   enum Failure: Equatable {
@@ -39,6 +49,9 @@ struct FailureScenario: Sendable {
 
     /// The victim's NIC in a network.
     case nic(network: Int)
+
+    /// The path between the victim and one other node; all other pairs still hear each other.
+    case path(network: Int, peer: Int)
     case power
 
     /// The victim runs on, but no other daemon hears it.
@@ -62,6 +75,9 @@ struct FailureScenario: Sendable {
 
     /// This long after the user has prepared the cluster for trying the change.
     case whileWaiting(delay: Time)
+
+    /// While the user reads the plan, this long before the answer.
+    case duringQuestion(beforeAnswer: Time)
   }
 
   /// What the user does after the failure.
@@ -123,9 +139,10 @@ extension FailureScenario {
   init(_ kind: Kind, seed: UInt64) {
     var random = SplitMix64(seed: seed)
     let work = random.pick(kind.works)
-    self.init(work: work, machines: random.pick(work.sizes), failure: .power)
+    let sizes = kind == .deadPath ? work.sizesWithThreeMembers : work.sizes
+    self.init(work: work, machines: random.pick(sizes), failure: .power)
     let changesNodes = formerMembers != laterMembers
-    hasSecondLink = changesLinks && random.chance(35)
+    hasSecondLink = work == .removeLink || changesLinks && random.chance(35)
     hasTwoNode =
       formerMembers.count == 2
       && ![.setTwoNode, .removeDevice, .addVote, .addTwoVotes].contains(work)
@@ -141,9 +158,13 @@ extension FailureScenario {
     if changesDevice { failures.append(.deviceHost) }
     failure = random.pick(failures)
     duration = random.pick([30, 100, 200, 200])
+    if kind == .deadPath { drawDeadPath(&random) }
     if kind == .twoEvents {
       drawSecondEvent(&random)
-    } else if kind == .job || random.chance(30) {
+    } else if kind == .question || work == .restart || kind == .deadPath && random.chance(25) {
+      let delays = [World.State.timeToShowFailure, .seconds(5), .seconds(10), .seconds(25)]
+      moment = .duringQuestion(beforeAnswer: random.pick(delays))
+    } else if job != nil || random.chance(30) {
       let delay = random.pick([0, .milliseconds(100), .milliseconds(700), .seconds(2), .seconds(4)])
       moment = .afterLoad(count: work == .moveLink ? random.number(1...4) : 1, delay: delay)
       reaction = random.pick([.nothing, .nothing, .killsCommand, .interruptsCommand])
@@ -152,6 +173,12 @@ extension FailureScenario {
       moment = .whileWaiting(delay: .seconds(random.number(0...random.pick([10, 10, 55]))))
       reaction = random.pick(Reaction.allCases + [.nothing])
     }
+  }
+
+  private mutating func drawDeadPath(_ random: inout SplitMix64) {
+    let peers = formerMembers.clamped(to: laterMembers).filter { $0 != victim }
+    let networks = changesLinks ? [0, 0, Networks.new] + (hasSecondLink ? [1, 1] : []) : [0]
+    failure = .path(network: random.pick(networks), peer: random.pick(peers))
   }
 
   private mutating func drawSecondEvent(_ random: inout SplitMix64) {
@@ -178,7 +205,16 @@ extension FailureScenario.Work {
     case .addDevice, .removeDevice, .setUpDevice: [2, 2, 2, 4]
     case .addNode, .removeNode, .joinNode, .leaveNode: [3, 3, 3, 4]
     case .addVote, .addTwoVotes: [2, 2, 3, 4]
-    case .addLink, .moveLink, .setHash: [2, 3, 3]
+    case .addLink, .removeLink, .moveLink, .setHash: [2, 3, 3]
+    case .restart: [3, 3, 4]
+    }
+  }
+
+  /// The numbers of machines with which three nodes are members before and after the work.
+  fileprivate var sizesWithThreeMembers: [Int] {
+    switch self {
+    case .addLink, .removeLink, .moveLink, .setHash, .addVote, .addTwoVotes, .restart: [3, 3, 4]
+    default: [4]
     }
   }
 }
@@ -186,7 +222,7 @@ extension FailureScenario.Work {
 // MARK: The cluster and the change
 
 extension FailureScenario {
-  var changesLinks: Bool { work == .addLink || work == .moveLink }
+  var changesLinks: Bool { [.addLink, .removeLink, .moveLink].contains(work) }
   var changesDevice: Bool { [.addDevice, .removeDevice, .setUpDevice].contains(work) }
 
   var formerMembers: Range<Int> { 0..<machines - ([.addNode, .joinNode].contains(work) ? 1 : 0) }
@@ -218,6 +254,7 @@ extension FailureScenario {
     case .setUpDevice: .setUpDevice(host: Site.deviceHost)
     case .joinNode: .addNode(additionOfLastNode)
     case .leaveNode: .removeNodes([Site.name(of: machines - 1)])
+    case .restart: .restart()
     default: nil
     }
   }
@@ -230,6 +267,7 @@ extension FailureScenario {
       })
     return switch work {
     case .addLink: [AddLink(hasSecondLink ? 2 : 1, addresses: addresses)]
+    case .removeLink: [RemoveLink(1)]
     case .moveLink: [ReaddressLink(0, addresses: addresses)]
     case .addVote: [SetKey("nodelist.node[nodeid=1].quorum_votes", to: "2")]
     case .addTwoVotes: [SetKey("nodelist.node[nodeid=1].quorum_votes", to: "3")]
@@ -239,14 +277,16 @@ extension FailureScenario {
     case .removeNode: [RemoveNode(Self.id(of: machines - 1))]
     case .addDevice: [AddDevice(host: Site.deviceHost, algorithm: .ffsplit)]
     case .removeDevice: [RemoveDevice(restoringTwoNode: machines == 2)]
-    case .setUpDevice, .joinNode, .leaveNode: []
+    case .setUpDevice, .joinNode, .leaveNode, .restart: []
     }
   }
 
-  /// True if a file has the whole change.
+  /// True if a file has the whole change; a restart changes no file.
   func isMade(in file: Loaded) -> Bool {
     switch work {
     case .addLink: file.links.values.contains { $0.network == Networks.new }
+    case .removeLink: file.links[1] == nil
+    case .restart: false
     case .moveLink:
       file.links[0]?.network == Networks.new && file.links.count == (hasSecondLink ? 2 : 1)
     case .addVote: file.votes[0] == 2

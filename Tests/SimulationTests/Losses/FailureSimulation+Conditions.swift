@@ -96,9 +96,14 @@ extension FailureSimulation {
     require(isMade || isUndone || hasTimers, else: "the change is neither complete nor undone")
     let course = course.withLock { $0 }
     if isConfirmed || course.told == .verified {
-      require(isMade, else: "the user was told that the change is final, and it is gone")
+      let wasRestarted =
+        scenario.work == .restart && state.nodes.allSatisfy { $0.corosync.start > 1 }
+      require(
+        isMade || wasRestarted, else: "the user was told that the change is final, and it is gone")
     } else if scenario.needsConfirmation || course.told == .rolledBack {
       require(!isMade, else: "the change stays, although it was not confirmed or was rolled back")
+    } else if course.told == .notWritten {
+      require(!isMade, else: "the change was refused, and is made")
     }
     let hadTwoNode = state.nodes.contains { $0.contentsRun.contains(where: \.hasTwoNode) }
     require(

@@ -11,6 +11,12 @@ import TestSupport
 final class FailureSimulation: Sendable {
   /// What has happened in a run.
   struct Course {
+    /// True once the user has seen the plan.
+    var wasAsked = false
+
+    /// True once the failure has begun.
+    var hasFailed = false
+
     /// True once the user was asked to confirm the change.
     var wasWaiting = false
 
@@ -73,6 +79,7 @@ final class FailureSimulation: Sendable {
     if awaitMoment(of: command) {
       let repairTime = world.now + .seconds(scenario.duration)
       world.state.withLock { strike(&$0) }
+      course.withLock { $0.hasFailed = true }
       playSecondEvent()
       react(to: command)
       world.wait(director, for: .time(repairTime))
@@ -126,7 +133,7 @@ extension FailureSimulation {
 
   private func change(as number: Int) {
     let request = EditRequest(.operations(scenario.operations), command: "the change", user: 0)
-    let user = WaitingUser(person: Person(world: world), run: self)
+    let user = WaitingUser(program: number, person: Person(world: world), run: self)
     let program = SimulatedProgram(world: world, number: number, node: 0)
     var options = EditOptions(reachingFrom: program)
     // Such changes are refused by default, but their rollback has to be safe too.
@@ -150,7 +157,7 @@ extension FailureSimulation {
     course.withLock { course in
       course.told = report.kind
       if report.kind == .waiting { course.wasWaiting = true }
-      let wasRefused = report.kind == .notWritten && course.duringFailure == nil
+      let wasRefused = report.kind == .notWritten && !course.hasFailed
       if wasRefused, state.losses.writes.isEmpty { course.failures.append(report.words) }
     }
   }
@@ -172,6 +179,8 @@ extension FailureSimulation {
       guard isLoaded else { return false }
       if scenario.work == .addDevice || scenario.work == .addNode { prepareTrial() }
       world.wait(director, for: .time(world.now + delay))
+    case .duringQuestion:
+      return wait(every: WaitingUser.timeUntilFailure / 2) { course.withLock { $0.wasAsked } }
     case .whileWaiting(let delay):
       guard wait(every: .milliseconds(500), until: { course.withLock { $0.wasWaiting } }) else {
         return false
@@ -218,6 +227,8 @@ extension FailureSimulation {
     case .network(let network): state.begin(Networks.Outage(network: network, isRandom: true))
     case .nic(let network):
       state.begin(Networks.Outage(network: network, node: victim, isRandom: true))
+    case .path(let network, let peer):
+      state.begin(Networks.Outage(network: network, node: victim, peer: peer, isRandom: true))
     case .power:
       state.losses.disturbances += 1
       state.losePower(victim)
@@ -339,14 +350,35 @@ extension World.State {
   }
 }
 
-/// A user who notes the request to confirm the last step of a series.
+/// A user who may take long to read a plan, and who notes the request to confirm a change.
 private struct WaitingUser: EditObserver {
+  /// The longest time from a question to the failure that strikes during it.
+  static let timeUntilFailure = Time.milliseconds(200)
+
+  /// The program that asks.
+  let program: Int
   let person: Person
   let run: FailureSimulation
 
   var interruption: String? { person.interruption }
 
-  func confirm(_ plan: ChangePreview) -> Bool { person.confirm(plan) }
+  /// Only the first question takes time; a plan with a new warning is accepted at once.
+  func confirm(_ plan: ChangePreview) -> Bool {
+    let answer = person.confirm(plan)
+    let isFirst = run.course.withLock { course in
+      defer { course.wasAsked = true }
+      return !course.wasAsked
+    }
+    guard isFirst, case .duringQuestion(let delay) = run.scenario.moment else { return answer }
+    run.world.wait(program, for: .time(run.world.now + Self.timeUntilFailure + delay))
+    run.world.state.withLock { state in
+      if state.programs[program].isDead { return }
+      state.tell("the user answers")
+      state.observeAnswer()
+    }
+    return answer
+  }
+
   func goOn(with step: SeriesStep) -> Bool { true }
 
   func report(_ event: EditEvent) {

@@ -42,6 +42,12 @@ struct LossJudge {
   /// The last time at which a link, a node or the device failed, or at which daemons noticed that.
   var lastFailure: Time?
 
+  /// The time at which the last failure began.
+  fileprivate var startOfFailure: Time?
+
+  /// True if the user has answered a question so long after that, that every daemon showed it.
+  fileprivate var isFailureKnown = false
+
   /// The last time at which each node could not have written its file.
   fileprivate(set) var lastHindrance: [Int: Time] = [:]
   fileprivate(set) var lastLackOfQuorum: [Int: Time] = [:]
@@ -67,7 +73,17 @@ struct LossJudge {
     return min(time, stall.lowerBound) - margin
   }
 
-  func hasFailure(since time: Time) -> Bool { lastFailure.map { $0 >= time } ?? false }
+  /// True if something has failed, or was noticed, too late for a decision at this time.
+  func hasFailure(since time: Time) -> Bool {
+    !isFailureKnown && lastFailure.map { $0 >= time } ?? false
+  }
+
+  /// Notes that something fails now.
+  fileprivate mutating func beginFailure(at time: Time) {
+    lastFailure = time
+    startOfFailure = time
+    isFailureKnown = false
+  }
 }
 
 // MARK: Looking
@@ -91,6 +107,16 @@ extension World.State {
     losses.disturbances = 0
   }
 
+  /// The time after which knet shows a dead link: a ping interval and a ping timeout, on four nodes.
+  static let timeToShowFailure = Time.milliseconds(3300)
+
+  /// Notes that the user agrees to a plan; a failure that shows by now excuses nothing from here on.
+  mutating func observeAnswer() {
+    observeLosses()
+    guard let start = losses.startOfFailure, now - start >= Self.timeToShowFailure else { return }
+    losses.isFailureKnown = true
+  }
+
   /// Notes that a program is about to be killed.
   mutating func observeKill(of program: Int) {
     let victim = programs[program]
@@ -111,11 +137,11 @@ extension World.State {
     if deadParts > losses.deadNetworkParts {
       losses.disturbances += 1
       losses.lastNetworkFailure = now
-      losses.lastFailure = now
+      losses.beginFailure(at: now)
     }
     losses.deadNetworkParts = deadParts
     let isDeviceHostDown = site?.isDeviceHostDown == true
-    if isDeviceHostDown, !losses.isDeviceHostDown { losses.lastFailure = now }
+    if isDeviceHostDown, !losses.isDeviceHostDown { losses.beginFailure(at: now) }
     losses.isDeviceHostDown = isDeviceHostDown
   }
 
@@ -144,7 +170,7 @@ extension World.State {
     guard let reload else {
       let cause = outsideCause(between: first, second)
       losses.causes[pair] = .excused(cause)
-      if areMembers, cause != .announced { losses.lastFailure = now }
+      if areMembers, cause != .announced { losses.beginFailure(at: now) }
       return
     }
     losses.causes[pair] = .reload(reload)
