@@ -161,7 +161,10 @@ inline program() {
   :: pc >= 3 && pc < 9 && pc % 2 == 0 -> if :: reach((pc-4)/2) -> write((pc-4)/2, 1); pc++ :: refuses -> pc = 30 :: else -> stop = true fi
   :: pc == 9 -> if :: up[0] && !late[0] && !signaled(0) -> reload(0); pc++ :: else -> stop = true fi
   :: pc == 10 -> if :: all(0,1) -> pc++ :: else -> stop = true fi                      /* verify */
-#ifdef CONFIRM
+#if defined(PATH)
+  /* The node that can't see the dead path is the last to hear of the confirmation. */
+  :: pc >= 11 && pc < 14 -> tell(13-pc, CONFIRMED)
+#elif defined(CONFIRM)
   :: pc >= 11 && pc < 14 -> tell(pc-11, CONFIRMED)
 #else
   :: pc == 11 -> pc = 14
