@@ -190,9 +190,11 @@ extension SafeEditor {
         }
       try requireConsent(to: "\(verb) change \(waiting.id)")
     }
+    // The record can be gone after the confirmation; one that can't be read is left to `recover`.
+    let series = decision == .confirmed ? try? openSeries().first : nil
     let entry = try context.decisionSender.decide(decision)
-    if let entry, decision == .confirmed {
-      ChangeInSteps(context: context).finish(afterConfirming: entry)
+    if let series, entry?.change.seriesStep?.purpose == series.plan.purpose {
+      ChangeInSteps(context: context).finish(confirmed: series)
     }
     return entry
   }

@@ -113,7 +113,8 @@ import Testing
     let removal = try #require(output.firstMatch(of: /all nodes are online: (.*)/)).1
     try lab.startDaemon("tres")
     try lab.waitForMembership()
-    try lab.require("until \(removal) --yes; do sleep 1; done")
+    // The guard on tres needs a moment to learn of the confirmation.
+    try lab.require("for try in $(seq 30); do \(removal) --yes && exit; sleep 1; done; false")
     try expect(token: 30000, in: lab, on: ClusterTests.nodes)
   }
 

@@ -61,23 +61,18 @@ struct ChangeInSteps: UsesEditContext {
   /// Removes the temporary ping timers of a change that the user has just confirmed.
   ///
   /// The confirmation stands whatever happens here, so the observer only gets a warning.
-  func finish(afterConfirming entry: JournalEntry) {
-    guard let step = entry.change.seriesStep, let count = step.count, step.number < count else {
-      return
-    }
-    // After another change, the offline nodes could not rejoin with the confirmed file.
-    let keepsTimers = store.journal.wasConfirmedByForce(entry.id)
+  func finish(confirmed series: ChangeSeries) {
+    guard series.plan.stepToConfirm < series.plan.titles.count else { return }
     let reasons: [String]
     do throws(SafeEditError) {
-      guard let series = try records.open().first, series.plan.purpose == step.purpose else {
-        return
+      if try records.keepsTemporaryPings(series) {
+        return observer.report(.leftover(series.plan.warningOfTemporaryPings))
       }
       let outcome = try ChangeInSteps(context: context.with(observer: SilentObserver()))
-        .resume(series, keepsTimers ? .stay : .onward)
+        .resume(series, .onward)
       switch outcome.ending {
       case .completed: return
-      case .dropped, .overtaken:
-        return observer.report(.leftover(series.plan.warningOfTemporaryPings))
+      case .overtaken: return observer.report(.leftover(series.plan.warningOfTemporaryPings))
       default: reasons = outcome.reasons
       }
     } catch .seriesBusy, .seriesElsewhere {

@@ -29,6 +29,9 @@ struct SeriesRecordKeeper: ReadsLocalNode {
   /// A series that another node started matters here only if some of its steps are in this node's
   /// file.
   private func isOver(_ series: ChangeSeries) throws(SafeEditError) -> Bool {
+    if try keepsTemporaryPings(series) {
+      return try !rethrowing(store.journal.isHeldByLivingProcess(series))
+    }
     let position = try position(in: series)
     let hasAllSteps = position == series.plan.titles.count
     // On Proxmox VE all nodes share the record, so only a verified last step ends a series.
@@ -44,6 +47,17 @@ struct SeriesRecordKeeper: ReadsLocalNode {
     let startedElsewhere = starter != store.journal.process.node
     let hasNoStepHere = position == nil || position == 0
     return startedElsewhere && hasNoStepHere
+  }
+
+  /// True if a series was confirmed without offline nodes, and so does without its last step.
+  ///
+  /// After another change, those nodes could not rejoin with the confirmed file.
+  func keepsTemporaryPings(_ series: ChangeSeries) throws(SafeEditError) -> Bool {
+    let lastStep = try rethrowing(store.entries()).first { entry in
+      entry.change.seriesStep?.purpose == series.plan.purpose && entry.id.time >= series.id.time
+    }
+    guard let lastStep, store.journal.wasConfirmedByForce(lastStep.id) else { return false }
+    return series.plan.stepToConfirm < series.plan.titles.count
   }
 
   /// True if this node's last change is the last step of a series, and all nodes have verified it.
