@@ -205,13 +205,6 @@ import Testing
         .failures == [])
   }
 
-  /// A member's corosync dies between the checks and the record, and is started again.
-  @Test func aRestartStopsAMemberThatWasDownForAMoment() {
-    let run = JobSimulation.run(.restart, seed: 4_907_541_952, tellsStory: true, results: .none)
-    #expect(run.story.contains { $0.contains("stop corosync on 1") })
-    #expect(run.failures == [])
-  }
-
   /// The undo is killed while it writes the former file, and `recover` finishes the job.
   @Test(arguments: [7_228_720_870, 7_228_723_801] as [UInt64])
   func aKilledUndoLeavesNoTemporaryFile(seed: UInt64) {

@@ -48,7 +48,8 @@ struct JobReporter {
     let plan = try confirm(work, asking: question)
     let outcome = try run(work)
     try printer.show(outcome)
-    if outcome.result == .done, repeatsTasks { printer.console.note(leftToDo: plan.afterwards) }
+    guard outcome.result == .done, repeatsTasks else { return }
+    printer.console.note(leftToDo: (outcome.preview?.plan ?? plan).afterwards)
   }
 
   /// Checks a job, shows what it will do and asks; ends the command if it must not run.

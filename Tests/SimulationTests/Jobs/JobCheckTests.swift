@@ -90,6 +90,32 @@ import Testing
     }
   }
 
+  /// A member's corosync dies between the checks and the record, and is started again.
+  @Test func aRestartStopsAMemberThatWasDownForAMoment() {
+    simulate(Simulation.content(nodes: 3), members: 3) { program, runner in
+      let request = ClusterJob.restart(allAtOnce: true)
+      let prepared = try runner.prepare(request)
+      let planned = try #require(prepared.job as? RestartClusterJob)
+      let context = prepared.context
+      program.world.state.withLock { $0.stopCorosync(1, "a crash") }
+      let states = try context.states(
+        of: context.members, services: SystemService.stack, with: [.dependents])
+      program.world.state.withLock { $0.startCorosync(1) }
+      program.clock.sleep(for: .seconds(30))
+      context.views = MemberViews(askingMembersOf: context)
+      let job = RestartClusterJob(
+        groups: planned.groups, file: planned.file, replacesFile: false, formerFile: nil,
+        starts: planned.starts, former: ServiceStatesBeforeJob(stopping: states), wasQuorate: true,
+        nodesWithDeviceVote: [], holdsResources: false, leftOut: nil)
+      let start = program.world.state.withLock { $0.nodes[1].corosync.start }
+
+      let outcome = try PreparedJob(JobPlan(job: job), for: request, prepared.record, context).run()
+
+      #expect(outcome.result == .done)
+      #expect(program.world.state.withLock { $0.nodes[1].corosync.start } != start)
+    }
+  }
+
   @Test func aNewClusterWithAnErrorIsRefused() {
     simulate(Simulation.content(nodes: 1), members: 0) { _, runner in
       let nodes = (1...2).map { NewNode(name: "node\($0)", addresses: ["10.0.0.\($0)"], id: 1) }

@@ -63,7 +63,7 @@ import Testing
     #expect(plans.count == 1)
   }
 
-  @Test func aNewWarningAboutAChangeAsksAgain() {
+  @Test func aChangeOfOtherNodesAsksAgain() {
     let plans = questions(forcing: ["members"]) {
       $0.stopCorosync(4, "a crash")
     } _: { program, options, observer in
@@ -71,7 +71,7 @@ import Testing
       let outcome = try Self.editor(program, options, observer).apply(request)
       #expect(outcome.isSuccess)
     }
-    #expect(plans.map { $0.description.contains("node5 is not a member") } == [false, true])
+    #expect(plans.map { $0.description.contains("node4 and node5") } == [true, false])
   }
 
   @Test func aJobWithOtherMachinesAsksAgain() {
@@ -79,7 +79,9 @@ import Testing
       $0.stopCorosync(4, "a crash")
     } _: { program, options, observer in
       let runner = try JobRunner(on: program, for: Self.request, options, observer)
-      #expect(try runner.run(.restart()).result == .done)
+      let outcome = try runner.run(.restart())
+      #expect(outcome.result == .done)
+      #expect(outcome.preview?.description.contains("restart corosync on node5") == false)
     }
     #expect(plans.map { $0.description.contains("restart corosync on node5") } == [true, false])
   }

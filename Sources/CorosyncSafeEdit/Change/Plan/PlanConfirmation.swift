@@ -58,9 +58,8 @@ extension PreparedEdit {
       && presentation?.review == shown.presentation?.review
   }
 
-  /// Findings are compared by their text, because their places move with other changes of the file.
+  /// The warnings and overridden checks, without their places, which other changes of the file move.
   private var warningTexts: Set<String> {
-    Set(plan.hazards.map(\.message)).union(newFindings.map(\.message))
-      .union(preflight.map(\.message)).union(checks.warnings)
+    Set(preview.warnings).union(plan.hazards.map(\.message)).union(preflight.map(\.message))
   }
 }

@@ -86,7 +86,7 @@ public struct JobRunner: Sendable {
     let preview = ChangePreview(plan(of: work), edit: work.edit)
     try requireConfirmation(of: preview)
     var outcome = try work.run()
-    outcome.preview = preview
+    outcome.preview = outcome.preview ?? preview
     return outcome
   }
 

@@ -17,7 +17,11 @@ extension PreparedJob {
       let confirmed = job
       job = try runner.prepare(request)
       if job.hasWork, !job.isCovered(by: confirmed) {
-        try runner.requireConfirmation(of: ChangePreview(runner.plan(of: job), edit: job.edit))
+        let preview = ChangePreview(runner.plan(of: job), edit: job.edit)
+        try runner.requireConfirmation(of: preview)
+        job.newPreview = preview
+      } else {
+        job.newPreview = confirmed.newPreview
       }
     }
     throw .clusterChanged

@@ -18,6 +18,9 @@ package struct PreparedJob: PreparedWork {
 
   /// The request from which the job was planned; nil for a resumed job.
   let request: ClusterJob?
+
+  /// The plan to which the user has agreed in place of the first one; nil if there is none.
+  var newPreview: ChangePreview?
   private(set) var record: JobRecord
   var job: any Job { plan.job }
 
@@ -430,7 +433,7 @@ package struct PreparedJob: PreparedWork {
     return JobOutcome(
       result: result, summary: summary(of: result, machines), steps: steps, machines: machines,
       reasons: failure?.reasons.uniqued(on: \.description) ?? [],
-      warnings: ofChanges.map { Objection(message: $0) } + warnings,
+      warnings: ofChanges.map { Objection(message: $0) } + warnings, preview: newPreview,
       file: (try? context.runner.live())?.store.file.path.string ?? LocalDaemonProcess.defaultFile,
       isPastReturn: record.isPastReturn,
       place: context.here == nil ? firstReached : nil,
