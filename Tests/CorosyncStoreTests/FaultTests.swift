@@ -48,11 +48,17 @@ import Testing
     } catch {
       #expect(bench.files.bytes(at: bench.live) == StoreBench.old, comment)
       #expect(error.description.contains(errno.explained), comment)
+      // On pmxcfs, only EACCES proves that no other node has made the rename.
+      let isSharedRename =
+        call.name == "rename" && call.path.string.hasPrefix("/etc/pve/.corosync.conf.corosync-edit")
+      let isUncertain = isSharedRename && errno != .permissionDenied
       if case .write(let failure) = error {
-        #expect(failure.liveContent == .old, comment)
+        #expect(failure.liveContent == (isUncertain ? nil : .old), comment)
         #expect(failure.leftovers.isEmpty, comment)
       }
-      #expect(try bench.listing().openEntries.isEmpty, comment)
+      let open = try bench.listing().openEntries
+      #expect(open.count == (isUncertain ? 1 : 0), comment)
+      for entry in open { try recover(bench, entry.id) }
     }
     // A lock that could not be removed is removed when it is stale.
     try? bench.files.removeDirectory("/etc/pve/priv/lock/file-corosync_conf")
