@@ -35,6 +35,9 @@ public struct ChangeSeries: Hashable, Sendable {
     /// nodes then can't undo them by themselves.
     package var needsOwnCopies = true
 
+    /// The seconds in which the change has to be confirmed even if it is resumed; nil for none.
+    package var secondsToConfirm: Int?
+
     /// The ssh targets at which the nodes were reached, by their names or nodeids.
     package var logins: [String: String] = [:]
 
@@ -76,6 +79,7 @@ extension ChangeSeries {
     text.append("user", String(plan.user).utf8)
     text.append("login", plan.login?.utf8)
     if !plan.needsOwnCopies { text.append("own-copies", "no".utf8) }
+    text.append("confirm-within", plan.secondsToConfirm.map { String($0).utf8 })
     let logins = plan.logins.map { node, target in "\(node)=\(target)" }.sorted()
     for (number, login) in logins.enumerated() {
       text.append("ssh-\(number + 1)", login.utf8)
@@ -120,6 +124,7 @@ extension ChangeSeries.Plan {
       purpose: try text.required("purpose") { $0 }, titles: titles, contents: contents,
       user: try text.required("user") { UInt32($0) }, login: text.text("login"))
     needsOwnCopies = text.text("own-copies") != "no"
+    secondsToConfirm = text.text("confirm-within").flatMap { Int($0) }
     // The value of each key `ssh-N` is `NODE=TARGET`.
     for key in text.values.keys where key.hasPrefix("ssh-") {
       guard let login = text.text(key), let sign = login.lastIndex(of: "=") else { continue }

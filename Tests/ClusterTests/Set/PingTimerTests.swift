@@ -1,3 +1,4 @@
+import Glibc
 import TestSupport
 import Testing
 
@@ -116,6 +117,40 @@ import Testing
     // The guard on tres needs a moment to learn of the confirmation.
     try lab.require("for try in $(seq 30); do \(removal) --yes && exit; sleep 1; done; false")
     try expect(token: 30000, in: lab, on: ClusterTests.nodes)
+  }
+
+  @Test func aKilledChangeStillNeedsItsConfirmation() throws {
+    let lab = try Self.pair.start()
+    defer { lab.takeDown() }
+    let words = ["set", "totem.token", "30000", "--yes", "--confirm-within", "10s"]
+    let program = try lab.start(LabCluster.program + words, on: "uno")
+    try program.waitForMessage("step 2 of 3")
+    kill(program.id, SIGKILL)
+    _ = try program.wait()
+    try lab.require("corosync-edit recover", status: 4, prints: "confirm")
+    try expect(token: 3000, in: lab, on: Self.pair.nodes)
+  }
+
+  @Test func aChangeBesideAStoppedNodeEndsWithItsConfirmation() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    try lab.stopDaemon("tres")
+    try lab.waitForMembership()
+    try lab.require("\(Self.unconfirmed) 5m --force members && corosync-edit confirm")
+    #expect(try !lab.commonFile(of: Self.pair.nodes).contains("knet_ping"))
+    try lab.require("corosync-edit recover", prints: "no interrupted change found")
+  }
+
+  /// The removal shortens the token timeout, but a first step with the old nodes would cost quorum.
+  @Test func lostNodesAreRemovedInOneStepUnderForcedQuorum() throws {
+    let file = try LabCluster.configuration(["--nodes", "4"])
+      .replacing("totem {\n", with: "totem {\ntoken: 1000\n")
+    let lab = try LabCluster.withSSH(["--nodes", "4"], file: file)
+    defer { lab.takeDown() }
+    for node in ["tres", "cuatro"] { try lab.crash(node) }
+    try lab.require("until corosync-quorumtool -s | grep -q '^Nodes: *2'; do sleep 0.2; done")
+    try lab.require("corosync-edit quorum expected 2 --force other-partition --yes")
+    try lab.require("corosync-edit node remove tres cuatro --yes && corosync-edit verify")
   }
 
   @Test(.needsPmxcfs) func theSharedFileTakesStepsWithoutSSH() throws {

@@ -249,7 +249,17 @@ extension ChangePlan {
   private static func ownSteps(of edit: PreparedEdit) -> Migration? {
     let daemonRunsFile = edit.state != nil && !edit.preflight.contains { $0.check == .version }
     guard daemonRunsFile, !edit.plan.isImpossibleInOneReload else { return nil }
+    // Temporary timers begin with a reload of the old nodes, which would end a forced quorum.
+    let changesVotes = edit.plan.hazards.contains { $0.id == .votesJump }
+    if !changesVotes, hasForcedQuorum(before: edit) { return nil }
     return try? edit.plan.migration?.get()
+  }
+
+  /// True if the members are quorate, but would not be after a reload of the current file.
+  private static func hasForcedQuorum(before edit: PreparedEdit) -> Bool {
+    guard let state = edit.state, let quorum = state.quorum, quorum.isQuorate else { return false }
+    return !QuorumSettings(edit.live).canBeQuorate(
+      state.joinedIDs, withDevice: quorum.device == .cast)
   }
 
   private static func needsShortTimers(_ edit: PreparedEdit, _ options: Options) -> Bool {

@@ -14,8 +14,10 @@ struct ChangeInSteps: UsesEditContext {
     // If the user was promised an automatic rollback, every step must have one.
     let context = context.adjusting { $0.needsOwnCopies = edit.delivery.promisesRollback }
     func begin() throws(SafeEditError) -> SeriesStepLoop {
-      let held = try records.begin(ChangeSeries.Plan(edit, request, options), from: edit.snapshot)
-      return SeriesStepLoop(context: context, held: held)
+      var plan = try ChangeSeries.Plan(edit, request, options)
+      // The user takes these steps for one change, which must never become final unconfirmed.
+      if kind == .pingTimers { plan.secondsToConfirm = perChange.confirmWithin }
+      return SeriesStepLoop(context: context, held: try records.begin(plan, from: edit.snapshot))
     }
     switch kind {
     case .links: return .series(runOrPause(try begin()))
@@ -52,7 +54,12 @@ struct ChangeInSteps: UsesEditContext {
     if direction == .stay { return try records.end(held, at: position, .dropped) }
     // If the user was promised an automatic rollback, every remaining step must have one.
     let needsOwnCopies = direction == .onward && series.plan.needsOwnCopies
-    let context = context.adjusting { $0.needsOwnCopies = needsOwnCopies }
+    let context = context.adjusting { perChange in
+      perChange.needsOwnCopies = needsOwnCopies
+      if position < series.plan.stepToConfirm {
+        perChange.confirmWithin = perChange.confirmWithin ?? series.plan.secondsToConfirm
+      }
+    }
     let loop = SeriesStepLoop(context: context, held: held)
     let outcome = loop.run(from: position, direction)
     return outcome.isFirstStepRolledBack ? discarding(outcome, held) : outcome
@@ -68,8 +75,9 @@ struct ChangeInSteps: UsesEditContext {
       if try records.keepsTemporaryPings(series) {
         return observer.report(.leftover(series.plan.warningOfTemporaryPings))
       }
-      let outcome = try ChangeInSteps(context: context.with(observer: SilentObserver()))
-        .resume(series, .onward)
+      // All nodes of the change have just confirmed it, so the user has forced it past any others.
+      let context = context.with(observer: SilentObserver()).waiving([.members, .quorum])
+      let outcome = try ChangeInSteps(context: context).resume(series, .onward)
       switch outcome.ending {
       case .completed: return
       case .overtaken: return observer.report(.leftover(series.plan.warningOfTemporaryPings))
