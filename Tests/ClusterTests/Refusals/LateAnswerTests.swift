@@ -154,6 +154,26 @@ import Testing
     try lab.require("corosync-edit recover", prints: "no interrupted change found")
   }
 
+  /// The other nodes have quorum, and must not stay in maintenance mode.
+  @Test func aRestartIsRefusedIfItsOwnNodeIsCutOffBeforeTheFirstStop() throws {
+    let lab = try LabCluster.withSSH(["--pacemaker"])
+    defer { lab.takeDown() }
+    try lab.require("until crm_mon -1 | grep -q 'Online:.*dos tres uno'; do sleep 1; done")
+    try lab.require("crm_resource --wait")
+    let before = try daemons(in: lab)
+    let readMode = "crm_attribute -n maintenance-mode -G -q -d false"
+    let program = try lab.start(LabCluster.program + ["restart", "--yes"], on: "uno")
+    try program.waitForMessage("step 1 of")
+    try lab.require("until \(readMode) | grep -q true; do :; done", on: "dos")
+    kill(program.id, SIGSTOP)
+    try lab.filter(["iifname uno-0 meta l4proto udp drop", "oifname uno-0 meta l4proto udp drop"])
+    try lab.require(Self.awaitDeadLink)
+    let result = try program.resumed()
+    #expect([1, 4].contains(result.status), "\(result)")
+    #expect(try daemons(in: lab) == before)
+    try lab.require(readMode, on: "dos", prints: "false")
+  }
+
   /// Pacemaker can take many minutes to move the resources of a node that leaves.
   @Test func corosyncIsNotStoppedIfAMemberHasLeftWhilePacemakerStopped() throws {
     let lab = try LabCluster.withSSH(["--pacemaker"])

@@ -15,13 +15,36 @@ struct StartPacemakerMaintenance: JobStep {
 
   /// The rollback is complete even if the mode has to stay on; the job's leftovers then say why.
   func undo(_ context: JobContext) throws(StepFailure) {
-    guard context.mayHaveStoppedDaemons else {
-      // Nothing was stopped, so Pacemaker must deal with a failed node as it would without the job.
-      let joined = try context.cluster().state.joinedIDs
-      context.machines.removeAll { !joined.contains($0.nodeID) }
-      return try job.setMaintenance(false, context)
-    }
+    guard context.mayHaveStoppedDaemons else { return try endInAllPartitions(context) }
     _ = try EndPacemakerMaintenance(job: job).endUnlessDisruptive(context)
+  }
+
+  /// Ends the mode of a job that has stopped nothing, whatever has failed meanwhile.
+  ///
+  /// Pacemaker must then deal with that failure as it would without the job. This node may be the one
+  /// that is cut off, so each machine that still has the mode is told.
+  private func endInAllPartitions(_ context: JobContext) throws(StepFailure) {
+    context.dropSilentConnections(to: context.members)
+    let unreachable = context.connect(context.members)
+    let lost = context.members.filter { unreachable.map(\.label).contains($0.name) }
+    let settings = QuorumSettings(Configuration(ofClusterNode: job.formerFile ?? job.file))
+    let mayLostBeQuorate =
+      !lost.isEmpty && settings.canBeQuorate(Set(lost.map(\.nodeID)), withDevice: true)
+    context.machines.removeAll(where: lost.contains)
+    // No change of the CIB succeeds before corosync has formed its new membership.
+    try context.wait(extra: .seconds(60)) { () throws(StepFailure) in
+      let running = try context.states(of: context.members, services: [.pacemaker])
+        .filter { $0.state[.pacemaker].isRunning }.map(\.machine)
+      let ended = (try? job.maintenance(context))?.filter { !$0.isOn }.map(\.machine) ?? []
+      let holding = running.filter { !ended.contains($0) }
+      _ = context.answers(of: holding, to: PacemakerTask.setMaintenance(false))
+      return holding.isEmpty ? [] : [RestartClusterJob.maintenanceLeft]
+    }
+    let isQuorate = (try? context.cluster())?.state.quorum?.isQuorate == true
+    if mayLostBeQuorate, !isQuorate {
+      throw StepFailure(
+        unreachable.map { Objection(unreachable: $0) } + [RestartClusterJob.maintenanceLeft])
+    }
   }
 }
 

@@ -306,6 +306,8 @@ final class JobContext {
     self.machines = machines
     let missing = connect(machines)
     if !missing.isEmpty { throw StepFailure(missing.map { Objection(unreachable: $0) }) }
+    // This comes before the checks of the machines, so that a fault during these is noticed.
+    if !runner.options.isDryRun { views = MemberViews(askingMembersOf: self) }
   }
 
   /// Makes the members of the cluster the machines of the job, and connects to them.

@@ -122,7 +122,6 @@ public struct JobRunner: Sendable {
       let hasWork = plan.whyUnchanged == nil
       // A job that is past its point of no return has to go on, whatever these checks would say.
       if hasWork, !plan.isPastReturn {
-        if !options.isDryRun { context.views = MemberViews(askingMembersOf: context) }
         if !isPartOfChange { plan.shown.warn(try context.checkPmxcfs()) }
         plan.shown.warn(try context.checkNameLookups(of: plan.job))
         try context.rehearse(plan)

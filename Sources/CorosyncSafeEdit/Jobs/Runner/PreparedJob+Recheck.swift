@@ -5,7 +5,7 @@ extension PreparedJob {
   ///
   /// Throws if the new plan is refused, or has something new to which the observer does not agree.
   func rechecked() throws(SafeEditError) -> PreparedJob {
-    guard let request else { return self }
+    guard let request, !record.isPastReturn else { return self }
     let runner = context.runner
     var job = self
     for _ in 1...ChangeAttempt.limit {
