@@ -6,6 +6,11 @@ struct BuildConflict: Equatable {
   /// The id of the objection.
   static let id = "build-conflict"
 
+  /// The reason why a node refuses a file with which only some of the running builds would encrypt.
+  static let ofRunningNodes =
+    "it runs another build of corosync than this node, and only one of the two would encrypt with "
+    + "the new file; keep crypto_cipher and crypto_hash in the file"
+
   let release: Release
 
   /// What the build does with the file, as a predicate.

@@ -1,3 +1,4 @@
+import Glibc
 import TestSupport
 import Testing
 
@@ -80,6 +81,35 @@ struct UpgradeTests {
     for node in nodes { try lab.upgrade(node) }
     try lab.followAdvice(of: "doctor")
     try lab.expectUpgraded(nodes)
+  }
+
+  /// A rollback would give all nodes a file that none of them can start with.
+  @Test func anInterruptedConversionGoesOnIfThereIsNoWayBack() throws {
+    let lab = try Start.udpu.lab(keepsKey: true)
+    defer { lab.takeDown() }
+    let readKey = "sha256sum /etc/corosync/authkey"
+    let key = try lab.require(readKey)
+    try lab.require("rm /etc/corosync/authkey", on: "tres")
+    try lab.installNewerCorosync(on: ClusterTests.nodes)
+    let words = ["convert", "--in-place", "--restart", "--yes"]
+    let program = try lab.start(LabCluster.program + words, on: "uno")
+    try lab.require(
+      "while grep -q 'transport: udpu' /etc/corosync/corosync.conf; do sleep 0.1; done")
+    kill(program.id, SIGINT)
+    let result = try program.wait()
+    #expect(result.status == 0 && result.errors.contains("there is no rollback"), "\(result)")
+    try lab.expectUpgraded(ClusterTests.nodes)
+    #expect(try lab.require(readKey, on: "tres") == key)
+  }
+
+  @Test func aMixedClusterKeepsItsCipher() throws {
+    let lab = try LabCluster.withSSH()
+    defer { lab.takeDown() }
+    try lab.upgrade("uno")
+    try lab.waitForMembership()
+    try lab.require(
+      "corosync-edit unset totem.crypto_cipher totem.crypto_hash --yes", status: 1,
+      prints: "another build of corosync")
   }
 
   @Test func anUpgradedMachineDoesNotJoinAPlainCluster() throws {

@@ -135,7 +135,10 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
       keyFiles.insert(verdict.keyFile)
       let hasSameKeyAsOthers = keyFiles.count == 1
       guard hasSameKeyAsOthers else {
-        throw .nodeRefused(node.label, reason: KeyFileComparer.otherKey)
+        // Only some builds use a key with a file that does not turn encryption on.
+        let isOfBuilds = keyFiles.contains(nil) && edit.candidate.upgradeTask == .renewKey
+        let reason = isOfBuilds ? BuildConflict.ofRunningNodes : KeyFileComparer.otherKey
+        throw .nodeRefused(node.label, reason: reason)
       }
       all += verdict.objections.map { $0.on(node.label) }
     }

@@ -38,8 +38,11 @@ struct RestartClusterJob: Job {
   /// The name that the restart gives the cluster; nil if it stays, or if Pacemaker does not run.
   var nameForPacemaker: String?
 
-  /// The path at which all members get a new key first; nil if they need none, or have one.
+  /// The path at which all members get a key first; nil if they need none, or have one.
   var newKeyPath: String?
+
+  /// True if the installed corosync can't run ``formerFile``, so that the stop can't be undone.
+  var lacksWayBack: Bool?
 
   var stopsMembers: Bool { true }
 
@@ -50,7 +53,9 @@ struct RestartClusterJob: Job {
     return first + lastingSteps
   }
 
-  var lastingSteps: [any JobStep] {
+  var lastingSteps: [any JobStep] { lacksWayBack == true ? [] : restarts }
+
+  private var restarts: [any JobStep] {
     guard !groups.isEmpty else { return [] }
     return groups.map { StopAndStartNodes(job: self, names: $0) } + [
       WaitForRestartedNodes(job: self)
@@ -58,7 +63,7 @@ struct RestartClusterJob: Job {
   }
 
   var finalSteps: [any JobStep] {
-    var steps: [any JobStep] = []
+    var steps = lacksWayBack == true ? restarts : []
     if let nameForPacemaker {
       steps.append(RenameClusterInPacemaker(job: self, name: nameForPacemaker))
     }

@@ -201,7 +201,18 @@ struct RestartPlanner {
       groups: groups, file: file, formerFile: formerFile, holdsResources: holdsResources)
     if preflight.pacemaker != nil { job.nameForPacemaker = change.newClusterName }
     job.newKeyPath = newKeyPath
-    if let newKeyPath { shown.changes = ["write a new key to \(redacted(newKeyPath))"] }
+    if let newKeyPath {
+      shown.changes = [
+        "give all members a key in \(redacted(newKeyPath)); a new one, unless a member has one"
+      ]
+    }
+    if job.replacesFile, try preflight.installedBuildsRefuse(live) {
+      job.lacksWayBack = true
+      shown.warn([
+        "there is no rollback once the nodes are stopped, because the installed corosync can't run "
+          + "the present file"
+      ])
+    }
     if let absent = job.leftOut?.map({ escaped($0) }) {
       shown.warn(["only members get the new file; \(list(absent)) will be left out"])
     }

@@ -140,6 +140,14 @@ struct RestartPreflight {
     }
   }
 
+  /// True if the members could not form a cluster after they have all started anew with a file.
+  func installedBuildsRefuse(_ file: Configuration) throws(StepFailure) -> Bool {
+    guard file.upgradeTask != nil else { return false }
+    let releases = try context.states(of: context.members).compactMap(\.state.installedRelease)
+    let mostLenient = releases.map(\.build).max()
+    return releases.contains { BuildConflict(of: $0, with: file, besides: mostLenient) != nil }
+  }
+
   /// Returns the path of the key file that the installed builds read; nil if they need none.
   private func keyPathAtStart(of file: Configuration) throws(StepFailure) -> String? {
     guard file.upgradeTask != nil else { return file.keyPath }

@@ -120,6 +120,10 @@ package struct PreparedJob: PreparedWork {
       do {
         if context.isResumed { try job.repeatChecks(context) }
         try make(job.steps, from: 0) { begun in stepsToUndo = max(stepsToUndo, begun) }
+        // After the point of no return, no check could stop this step.
+        if let step = job.finalSteps.first as? any StoppingStep {
+          try context.check(before: step, of: job)
+        }
       } catch {
         return undo(stepsToUndo, for: error)
       }
