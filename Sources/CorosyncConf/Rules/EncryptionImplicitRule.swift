@@ -13,7 +13,8 @@ enum EncryptionImplicitRule: Rule {
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let crypto = subject.totem.crypto
     guard subject.release.isAlwaysEncrypted, subject.transport == .knet else { return [] }
-    let reliesOnDefault = crypto.secauth == nil && crypto.cipher == nil
+    // A cipher that the parser refuses has its own finding.
+    let reliesOnDefault = crypto.secauth == nil && !subject.hasValue(at: "totem.crypto_cipher")
     guard reliesOnDefault, subject.nodes.count > 1, EncryptionOffRule.check(subject).isEmpty,
       let task = subject.configuration.upgradeTask
     else { return [] }

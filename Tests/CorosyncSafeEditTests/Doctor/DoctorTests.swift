@@ -24,7 +24,7 @@ struct DoctorTests {
       cluster: MachineState.CurrentCluster(
         name: cluster, node: number, version: running, members: members,
         isQuorate: isQuorate ?? (members.count > 1)),
-      diskFault: nil, needsSudo: false)
+      diskFault: nil, needsSudo: false, installedRelease: .debian12)
     let diagnostics = MachineDiagnostics(
       time: 1000, manager: .systemd, installer: "apt",
       firewall: nil,

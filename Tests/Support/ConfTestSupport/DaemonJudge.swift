@@ -90,7 +90,7 @@ enum DaemonJudge {
       for d in /var/lib/corosync /var/log /run /dev/shm /etc/corosync; do
         mount -t tmpfs tmpfs "$d"
       done
-      mkdir /var/log/corosync /run/here
+      mkdir /var/log/corosync /var/log/cluster /run/here
       cd /run/here
       head -c 256 /dev/zero >/etc/corosync/authkey
       printf "127.0.0.1 localhost\n10.10.0.1 uno\n" >/run/hosts
