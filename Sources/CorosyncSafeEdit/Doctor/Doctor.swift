@@ -57,7 +57,7 @@ public struct Doctor: Sendable {
     let (survey, here, named) = survey(with: name, logAge: max(age, Surveyor.usualLogAge))
     let diagnosis = Diagnosis(survey, here: here, named: named)
     let isOnlyMachine = diagnosis.labels == [here]
-    if isOnlyMachine, let separation = local.finishedSeparation() {
+    if isOnlyMachine, let separation = local.finishedSeparation(state: nil) {
       let note = Cause(kind: .nodeSeparated, message: separation.message, isNote: true)
       return diagnosis.report(only: note, since: since)
     }

@@ -36,6 +36,19 @@ package struct LocalMachine: Sendable {
     ClusterJob.separatesNodes(path: path, in: environment.files)
   }
 
+  /// Returns nil unless the records in a state directory, or in the default one, show a separation.
+  package func finishedSeparation(state: FilePath?) -> FinishedSeparation? {
+    environment.finishedSeparation(state: state)
+  }
+
+  /// Returns the address at which Proxmox VE manages a node; nil if it knows none.
+  package func managementAddress(of node: String) -> String? {
+    environment.managementAddress(of: node)
+  }
+
+  /// A client of corosync, even if none runs now; nil if this program can't talk to corosync.
+  package var daemonClient: (any ClusterRuntime)? { environment.daemonClient }
+
   /// True if pcs is known to manage this machine.
   package var runsPcsd: Bool { environment.runsPcsd }
 

@@ -1,6 +1,6 @@
 import CorosyncConf
 import CorosyncStore
-package import SystemPackage
+import SystemPackage
 
 /// The separation that has left this machine without `corosync.conf` on purpose.
 package struct FinishedSeparation {
@@ -18,13 +18,6 @@ package struct FinishedSeparation {
   package var message: String {
     "this machine stands alone: it was separated from its cluster, with a backup in "
       + escaped(backup.string)
-  }
-
-  /// Returns nil unless the records in a state directory, or in the default one, show a separation.
-  package static func here(state: FilePath? = nil) -> FinishedSeparation? {
-    guard let state = try? StateDirectory(ofThisUserAt: state), LocalDaemonProcess.find() == nil
-    else { return nil }
-    return FinishedSeparation(in: state, pmxcfs: .here())
   }
 
   /// Returns nil if a record can't be read, so that the missing file stays a fault.

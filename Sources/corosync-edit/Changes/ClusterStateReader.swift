@@ -30,7 +30,7 @@ enum ClusterStateReader {
   }
 
   private static func cluster(using path: String) -> (any ClusterRuntime)? {
-    guard path != "-", let cluster = LocalCluster.ofThisMachine(),
+    guard path != "-", let cluster = Invocation.machine.daemonClient,
       let daemon = LocalDaemonProcess.find(),
       let file = try? ConfigurationFile(path: FilePath(path))
     else { return nil }

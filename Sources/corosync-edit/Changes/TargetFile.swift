@@ -91,7 +91,7 @@ final class TargetFile: Sendable {
     }
     let isDefaultFile = files.file == nil
     guard isDefaultFile else { return error }
-    if let separation = FinishedSeparation.here(state: state) {
+    if let separation = Invocation.machine.finishedSeparation(state: state) {
       return CommandError(.files, separation.message)
     }
     guard let failedCall, failedCall.errno == .noSuchFileOrDirectory else { return error }

@@ -58,7 +58,7 @@ struct DiffSide {
   private static func loaded(
     for release: Release, besides other: Configuration?
   ) throws -> (Configuration, ClusterState?) {
-    guard let cluster = LocalCluster.ofThisMachine() else {
+    guard let cluster = Invocation.machine.daemonClient else {
       throw CommandError(.daemon, "this build of corosync-edit lacks the corosync client libraries")
     }
     do {

@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncStore
+import SystemPackage
 
 /// What follows from the requirements of a machine.
 extension MachineEnvironment {
@@ -21,9 +22,9 @@ extension MachineEnvironment {
     try PmxcfsGroups.nodesStayingUnsynchronized(among: members, on: clock, asking: pmxcfsGroups)
   }
 
-  /// Returns nil unless the records in the default state directory show a finished separation.
-  func finishedSeparation() -> FinishedSeparation? {
-    guard let state = try? stateDirectory(at: nil), daemon == nil else { return nil }
+  /// Returns nil unless the records in a state directory, or in the default one, show a separation.
+  func finishedSeparation(state path: FilePath?) -> FinishedSeparation? {
+    guard let state = try? stateDirectory(at: path), isCorosyncStopped else { return nil }
     return FinishedSeparation(in: state, pmxcfs: pmxcfsState())
   }
 }

@@ -102,10 +102,9 @@ struct ProxmoxNodeAdvice {
     if let link = Set(node.addresses.keys).subtracting(configuration.links).min() {
       return CommandError(.refused, "the cluster has no link \(link)")
     }
-    let members = ProxmoxMembers.here()
     let others = peers.map(\.label).filter { $0 != node.name }
     let command = PvecmCommand.add(
-      through: others.compactMap { members?.address(of: $0) }.first, links: configuration.links,
+      through: others.compactMap { Invocation.machine.managementAddress(of: $0) }.first, links: configuration.links,
       addresses: node.addresses, id: node.id, votes: node.votes)
     let steps = earlierSteps + ["run on \(escaped(node.name)): \(command)"] + laterSteps
     return CommandError(
