@@ -43,6 +43,16 @@ import Testing
     let scenario = FailureScenario(work: work, machines: 3, failure: .path(network: 0, peer: 2))
     let state = try #require(run(scenario).duringFailure)
     #expect(state.nodes.allSatisfy { $0.corosync.members == [0, 1, 2] })
-    #expect(!state.hasRolledBack)
+    #expect(state.losses.writes.count(where: \.isRollback) == 0)
+  }
+
+  /// The second node stays connected to the third, as a node does that stalls the members with its
+  /// rollback file.
+  @Test func aDeadPathDoesNotRemoveAnAddedMember() throws {
+    let scenario = FailureScenario(
+      work: .addNode, machines: 4, failure: .path(network: 0, peer: 0), duration: 100)
+    let state = try #require(run(scenario).duringFailure)
+    #expect(state.nodes[0].corosync.members == [0, 2, 3])
+    #expect(state.losses.writes.count(where: \.isRollback) == 0)
   }
 }

@@ -96,7 +96,7 @@ extension EditContext {
       localNode: localNode, members: members, machine: localNode.setup.machine,
       lockLimit: options.lockLimit, held: held, cluster: cluster,
       barrier: RollbackBarrier(for: held.entry, on: localNode),
-      hold: RollbackHold(of: held, on: localNode),
+      hold: RollbackHold(of: held, on: localNode, reach: options.reach),
       inquiry: MissedDecisionInquiry(about: held.entry, on: localNode, reach: options.reach))
   }
 

@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncStore
+import FoundationEssentials
 
 /// Puts off a guard's rollback for as long as it is unsafe or has no purpose, by moving the deadline.
 ///
@@ -15,6 +16,7 @@ final class RollbackHold: ReadsLocalNode {
   let localNode: LocalNode
   let signal: HoldSignal
   private let held: HeldEntry
+  private let reach: NodeReach?
 
   /// The uptime at which the guard took the change over.
   private let start: Duration
@@ -36,8 +38,9 @@ final class RollbackHold: ReadsLocalNode {
     return knownJudge
   }
 
-  init(of held: HeldEntry, on node: LocalNode) {
+  init(of held: HeldEntry, on node: LocalNode, reach: NodeReach?) {
     self.held = held
+    self.reach = reach
     localNode = node
     signal = HoldSignal(
       node.setup.machine?.rollbackSignal(.hold, of: held.entry.id), clock: node.store.clock)
@@ -98,14 +101,31 @@ final class RollbackHold: ReadsLocalNode {
     let ofOfflineNodes = links.filter { !state.joinedIDs.contains($0.peer) }
     // The list is empty if corosync is too busy to answer.
     if ofOfflineNodes.isEmpty { return false }
-    guard ofOfflineNodes.contains(where: \.isConnected) else {
+    let connected = Set(ofOfflineNodes.filter(\.isConnected).map(\.peer))
+    if connected.isEmpty {
       connectedSince = nil
       return false
     }
     let start = connectedSince ?? clock.uptime()
     connectedSince = start
     // A node that can join needs much less than that.
-    return clock.uptime() - start > judge.live.timeToConnect * 3
+    guard clock.uptime() - start > judge.live.timeToConnect * 3 else { return false }
+    guard haveNewFile(judge.live.nodes(in: connected), askingFrom: state.localNode) else {
+      return true
+    }
+    // They are asked again after the same time, because they may still roll back.
+    connectedSince = nil
+    return false
+  }
+
+  /// True if all these nodes say over ssh that they have the new file.
+  ///
+  /// A dead path to another member also keeps a connected node out, and no rollback cures that.
+  private func haveNewFile(_ nodes: [Node], askingFrom local: NodeID) -> Bool {
+    guard let reach, let new = try? store.journal.content(.new, of: entry) else { return false }
+    let reached = reach.connect(to: nodes, from: local, state: store.journal.directory.path)
+    let views = reached.group.readFiles(within: .seconds(5)).compactMap(\.answer.reply)
+    return views.count == nodes.count && views.allSatisfy { $0.file.elementsEqual(new) }
   }
 }
 

@@ -104,7 +104,8 @@ struct ProxmoxNodeAdvice {
     }
     let others = peers.map(\.label).filter { $0 != node.name }
     let command = PvecmCommand.add(
-      through: others.compactMap { Invocation.machine.managementAddress(of: $0) }.first, links: configuration.links,
+      through: others.compactMap { Invocation.machine.managementAddress(of: $0) }.first,
+      links: configuration.links,
       addresses: node.addresses, id: node.id, votes: node.votes)
     let steps = earlierSteps + ["run on \(escaped(node.name)): \(command)"] + laterSteps
     return CommandError(
