@@ -68,7 +68,7 @@ struct UpgradeTests {
     let lab = try Start.noCipher.lab(keepsKey: true)
     defer { lab.takeDown() }
     try lab.upgrade("tres")
-    let report = try lab.require("corosync-edit doctor", status: 1, prints: "[build-conflict]")
+    let report = try lab.require("corosync-edit doctor", status: 1, prints: "always encrypts")
     #expect(!report.contains("firewall"), "\(report)")
     try lab.followAdvice(of: "doctor")
     try lab.expectUpgraded(["tres"])
@@ -186,7 +186,7 @@ extension LabCluster {
       transcript += printed
       let offers = PrintedAdvice.offers(
         in: printed, of: TypedCommand("corosync-edit \(command)", on: "uno"), isCauseFixed: false)
-      guard let step = offers.first?.first else { return }
+      guard let step = offers.joined().first(where: { !$0.isInquiry }) else { return }
       let done = try run(
         ["corosync-edit"] + step.agreeingArguments, on: step.node, within: Self.commandLimit)
       transcript += "\(done)"
