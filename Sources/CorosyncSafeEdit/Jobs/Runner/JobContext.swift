@@ -315,6 +315,8 @@ final class JobContext {
     let (live, state) = try cluster()
     let members = try editor().pinningUnansweredNames(of: live.nodes(in: state.joinedIDs))
     try reach(members.map { Participant($0, isMember: true) })
+    // The later checks compare with the views, so they would miss a node that has left by now.
+    if let absence = views?.objection(toAbsenceOf: machines) { throw StepFailure([absence]) }
   }
 
   /// Lets the next request try the machines again that could not be reached.

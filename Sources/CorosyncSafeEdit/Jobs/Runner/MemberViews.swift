@@ -45,6 +45,15 @@ struct MemberViews: Equatable {
     return losses
   }
 
+  /// Returns an objection if some view lacks one of these machines as a member; otherwise nil.
+  func objection(toAbsenceOf machines: [Participant]) -> Objection? {
+    let absent = machines.filter { machine in
+      states.values.contains { !$0.joinedIDs.contains(machine.nodeID) }
+    }
+    if absent.isEmpty { return nil }
+    return Self.objection(.members, notMembers(absent.map { escaped($0.name) }))
+  }
+
   /// The user has overridden checks for what the plan showed, so that does not cover a later loss.
   fileprivate static func objection(_ check: Preflight.Check, _ message: String) -> Objection {
     Objection(
