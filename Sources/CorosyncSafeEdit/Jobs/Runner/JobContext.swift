@@ -308,6 +308,8 @@ final class JobContext {
     if !missing.isEmpty { throw StepFailure(missing.map { Objection(unreachable: $0) }) }
     // This comes before the checks of the machines, so that a fault during these is noticed.
     if !runner.options.isDryRun { views = MemberViews(askingMembersOf: self) }
+    // The later checks compare with the views, so they would miss a node that has left by now.
+    if let absence = views?.objection(toAbsenceOf: members) { throw StepFailure([absence]) }
   }
 
   /// Makes the members of the cluster the machines of the job, and connects to them.
@@ -315,8 +317,6 @@ final class JobContext {
     let (live, state) = try cluster()
     let members = try editor().pinningUnansweredNames(of: live.nodes(in: state.joinedIDs))
     try reach(members.map { Participant($0, isMember: true) })
-    // The later checks compare with the views, so they would miss a node that has left by now.
-    if let absence = views?.objection(toAbsenceOf: machines) { throw StepFailure([absence]) }
   }
 
   /// Lets the next request try the machines again that could not be reached.
