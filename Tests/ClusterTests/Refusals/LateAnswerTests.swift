@@ -183,8 +183,8 @@ import Testing
     let before = try daemons(in: lab)
     let flag = "\(try lab.labFolder)/stopping"
     let pause = "touch \(flag); while [ -e \(flag) ]; do sleep 0.1; done"
-    try lab.beforeSystemctl(#"[ "$*" != "stop pacemaker" ] || [ -e /run/free ] || { \#(pause); }"#)
-    {
+    let hook = #"[ "$*" != "stop pacemaker.service" ] || [ -e /run/free ] || { \#(pause); }"#
+    try lab.beforeSystemctl(hook) {
       let words = ["node", "remove", "tres", "--stop", "--yes", "--timeout", "5"]
       let program = try lab.start(LabCluster.program + words, on: "uno")
       try lab.require("until [ -e \(flag) ]; do sleep 0.1; done")
