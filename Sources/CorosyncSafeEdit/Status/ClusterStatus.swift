@@ -39,6 +39,9 @@ package struct ClusterStatus {
   /// The reason not to restart corosync with the file, as one clause; nil if none is known.
   package private(set) var restartWarning: String?
 
+  /// The work to do before an upgrade to corosync 3.2; nil on Proxmox VE, whose build needs none.
+  package private(set) var taskBeforeUpgrade: String?
+
   /// What earlier changes have left for the user to observe or to do.
   package private(set) var missedChanges: [MissedChange.Reminder] = []
   package private(set) var forcedQuorum: ForcedQuorumWarning?
@@ -69,6 +72,9 @@ package struct ClusterStatus {
     var status = ClusterStatus(
       of: cluster, removedNames: editor.removedNames(in: cluster),
       workloads: isRunning ? workloads().descriptions : [], unfinishedWork: unfinishedWork)
+    if !editor.store.isOfProxmox {
+      status.taskBeforeUpgrade = cluster.configuration.taskBeforeUpgrade
+    }
     let ownKeys = try editor.pendingRestarts().keys
     if let own = cluster.configuration.node(cluster.state?.localNode), !ownKeys.isEmpty {
       status.pendingRestarts = [(own.label, ownKeys)]
@@ -166,7 +172,7 @@ package struct ClusterStatus {
       "cipher": totem.crypto.effectiveCipher, "hash": totem.crypto.effectiveHash,
       "fileVersion": totem.configVersion?.value,
       "running": running?.json.adding(["linksWithoutAddress": links]), "reason": cluster.reason,
-      "nodes": nodes, "taskBeforeUpgrade": cluster.configuration.taskBeforeUpgrade,
+      "nodes": nodes, "taskBeforeUpgrade": taskBeforeUpgrade,
       "problems": joinCheck?.problems, "commands": joinCheck?.commands,
       "restartNeeded": restartNeeded, "workloads": workloads,
       "unfinished": unfinishedWork.map { UnfinishedWorkAdvisor($0).json },

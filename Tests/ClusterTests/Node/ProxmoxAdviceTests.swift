@@ -73,6 +73,15 @@ struct ProxmoxAdviceTests {
     try lab.require("\(Self.hostsEdit); \(start) && test -e /etc/pve/corosync.conf", on: "tres")
   }
 
+  /// The task would need `--restart`, which is refused on Proxmox VE.
+  @Test func `the status names no task before an upgrade`() throws {
+    let file = try LabCluster.configuration().replacing(/\ *crypto_cipher.*\n/, with: "")
+    let lab = try LabCluster.withSSH(["--pmxcfs"], file: file)
+    defer { lab.takeDown() }
+    let status = try lab.require("corosync-edit status")
+    #expect(!status.contains("before upgrading"), "\(status)")
+  }
+
   @Test(.enabled(if: LabCluster.deviceObstacle == nil, "needs corosync-qnetd"))
   func `the steps around pvecm add keep the settings of the device`() throws {
     let file = try LabCluster.configuration(["--nodes", "2"])

@@ -22,7 +22,7 @@ extension ClusterStatus {
     // The task follows from the file. If corosync runs another encryption than the file has, the
     // task might be to add one that only an unloaded edit lacks.
     let runsEncryptionOfFile = otherEncryption == nil
-    if runsEncryptionOfFile, let task = cluster.configuration.taskBeforeUpgrade {
+    if runsEncryptionOfFile, let task = taskBeforeUpgrade {
       text.append("warning: \(task)")
     }
     return lines + text.map { ColoredLine($0) }
