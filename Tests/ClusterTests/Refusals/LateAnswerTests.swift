@@ -139,7 +139,7 @@ import Testing
     try lab.require("corosync-edit recover", prints: "no interrupted change found")
   }
 
-  /// dos is restarted first. A link of tres fails as soon as dos starts.
+  /// A link of tres fails as soon as dos starts, which is the first node to be restarted.
   @Test func aRestartStopsNoFurtherNodeAfterALinkHasFailed() throws {
     let lab = try LabCluster.withSSH(["--links", "2"])
     defer { lab.takeDown() }
