@@ -261,6 +261,14 @@ import Testing
         .replacing("config_version: 7", with: "config_version: 8"))
   }
 
+  @Test func setRemovesKeysInTheSameChange() throws {
+    let bench = try CommandBench()
+    let result = try bench.run("set", "totem.join=60", "--unset", "totem.token", "-y")
+    let text = try bench.text()
+    #expect(result.status == 0 && text.contains("config_version: 8"), "\(result)")
+    #expect(text.contains("join: 60") && !text.contains("token"), "\(text)")
+  }
+
   @Test func removesSeveralThingsInOneChange() throws {
     let bench = try CommandBench()
     let result = try bench.run("unset", "totem.token", "nodelist.node[name=dos]", "-y")

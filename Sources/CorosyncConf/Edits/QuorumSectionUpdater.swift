@@ -62,18 +62,21 @@ struct QuorumSectionUpdater {
     return settings.needsTwoNode
   }
 
-  /// Returns the edits that switch `two_node` on if `removal` leaves two nodes that need each other.
-  ///
-  /// The option stays off where it would let both nodes act without fencing: on Proxmox VE, if
-  /// Pacemaker has fencing disabled, and with `wait_for_all: 0`.
+  /// False where `two_node` would let both nodes act without fencing: on Proxmox VE, if Pacemaker
+  /// has fencing disabled, and with `wait_for_all: 0`.
+  var mayKeepTwoNode: Bool {
+    !isOfProxmox && QuorumSettings(configuration).waitForAll != false
+      && !document.isFencingDisabled()
+  }
+
+  /// Returns the edits that switch `two_node` on if `removal` leaves two nodes that need each other,
+  /// and that ``mayKeepTwoNode``.
   func twoNodeEdits(after removal: [SourceEdit]) throws(EditError) -> [SourceEdit] {
     // `removal` takes away one node or the device, so more than three nodes can't become two.
-    guard configuration.nodes.count <= 3, !isOfProxmox, let after = try? document.edited(removal)
+    guard configuration.nodes.count <= 3, let after = try? document.edited(removal)
     else { return [] }
     let rest = QuorumSettings(Configuration(after))
-    guard rest.needsTwoNode, rest.waitForAll != false, !document.isFencingDisabled() else {
-      return []
-    }
+    guard rest.needsTwoNode, mayKeepTwoNode else { return [] }
     return try SetKey(QuorumOption.twoNode.path, to: "1").edits(in: configuration.index)
   }
 
@@ -108,5 +111,17 @@ struct QuorumSectionUpdater {
     let isListed = nodes.contains { UInt32($0) == id.rawValue }
     guard isListed, !rest.isEmpty else { return [] }
     return try document.replacingValue(at: key.range, with: rest.joined(separator: " "))
+  }
+}
+
+extension Configuration {
+  /// Returns this file without the `two_node` that a second node has needed only in order to join.
+  ///
+  /// Returns nil if the option is not new since the `former` file, or if it may stay.
+  package func withoutTemporaryTwoNode(since former: Configuration) -> Document? {
+    guard former.nodes.count == 1, QuorumSettings(self).isTwoNodeInEffect,
+      !QuorumSectionUpdater(former).mayKeepTwoNode
+    else { return nil }
+    return try? SetKey(QuorumOption.twoNode.path, to: "0").apply(to: document)
   }
 }

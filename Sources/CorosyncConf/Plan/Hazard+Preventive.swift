@@ -3,8 +3,8 @@ extension Hazard.ID {
   ///
   /// They prevent a mistake, or harm at a later failure; the reload itself is harmless.
   package static let preventive = Set(AddedMistakeHazard.ids).union([
-    .consensusTooShort, .keyExposedOnProxmox, .keyNotRead, .noNodeCanFail, .nodeLosesGuests,
-    .tieBreakerPending,
+    .consensusTooShort, .deviceSettingPending, .keyExposedOnProxmox, .keyNotRead, .noNodeCanFail,
+    .nodeLosesGuests, .tieBreakerPending,
   ])
 
   /// The preventive hazards that still hold up a `sync` or a renumbering, whose file may have been

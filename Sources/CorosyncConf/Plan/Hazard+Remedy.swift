@@ -18,7 +18,7 @@ extension Hazard {
     /// A stop of all nodes, which then start with the new file.
     case fullStop
 
-    /// A restart of corosync-qdevice with the new timeout, before the reload.
+    /// A restart of corosync-qdevice; with a shorter timeout, it comes before the reload.
     case deviceRestart
 
     /// A restart of corosync on all nodes, after the reload.
@@ -47,7 +47,9 @@ extension Hazard.ID {
   package static let avoidedByOwnSteps: Set<Hazard.ID> = [.pingTimersJump, .votesJump]
 
   /// The hazards that the restarts around a reload avoid.
-  package static let avoidedByRestart: Set<Hazard.ID> = [.deviceTimeoutLowered, .tieBreakerPending]
+  package static let avoidedByRestart: Set<Hazard.ID> = [
+    .deviceSettingPending, .deviceTimeoutLowered, .tieBreakerPending,
+  ]
 
   /// The hazards that refuse only a new change, and neither a repair nor work that has begun.
   package static let ofNewChangesOnly = preventive.union([
@@ -62,7 +64,7 @@ extension Hazard.ID {
     case .cipherSwitchedAlone, .fullStopNeeded, .hashWithoutCipher, .refusedWithRunningValue,
       .transportChanged:
       .fullStop
-    case .deviceTimeoutLowered: .deviceRestart
+    case .deviceSettingPending, .deviceTimeoutLowered: .deviceRestart
     case .tieBreakerPending: .restart
     case .rollbackNeedsQuorum, .rollbackTooSlow, .splitResetsNodes: .noWatchdog
     default: Self.harmlessTogether.contains(self) ? .simultaneousReload : nil

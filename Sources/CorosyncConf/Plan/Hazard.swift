@@ -107,7 +107,7 @@ public struct HazardRuleSet: Sendable {
     TimersSlowRollbackHazard.self, DeviceWeakensSBDHazard.self, HashWithoutCipherHazard.self,
     DeviceTimeoutLoweredHazard.self, NodeLosesGuestsHazard.self, NoNodeCanFailHazard.self,
     TieBreakerPendingHazard.self, ConsensusTooShortHazard.self, AddedMistakeHazard.self,
-    PingTimersJumpHazard.self,
+    PingTimersJumpHazard.self, DeviceSettingPendingHazard.self,
   ])
 
   /// Those of the rules whose hazards also concern daemons that start with the file.

@@ -9,6 +9,7 @@ extension RuleID {
   package static let deviceCertificateOutdated: RuleID = "device-certificate-outdated"
   package static let deviceEnded: RuleID = "device-ended"
   package static let deviceNodesChanged: RuleID = "device-nodes-changed"
+  package static let deviceSettingPending: RuleID = "device-setting-pending"
   package static let deviceTimeoutLowered: RuleID = "device-timeout-lowered"
   package static let deviceWeakensSBD: RuleID = "device-weakens-sbd"
   package static let dlmNetworkChanged: RuleID = "dlm-network-changed"

@@ -66,6 +66,14 @@ extension CheckDescription {
       of corosync-qdevice. Remove the device, and add it again with the new algorithm.
       """),
     CheckDescription(
+      .deviceSettingPending,
+      """
+      The host, port, algorithm or tie breaker of the quorum device changes without a restart of \
+      corosync-qdevice. Once a single node has rebooted, the nodes ask different hosts, so that both \
+      halves of a split can be quorate, or that node gets no vote. --restart restarts the service on \
+      all nodes with the change.
+      """),
+    CheckDescription(
       .deviceTimeoutLowered,
       """
       The quorum device's timeout is lowered to 60 % or less of the one that corosync-qdevice is \

@@ -15,6 +15,6 @@ extension CheckName {
   static let waivedForSync = preventive.subtracting(Hazard.ID.ofMistypedNames.map { CheckName($0) })
 
   private static let ofDeviceSetup: [DevicePreflight.CheckID] = [
-    .certificates, .hostUnreachable, .nameTaken, .package, .program, .runningOption,
+    .certificates, .hostUnreachable, .nameTaken, .notStarted, .package, .program, .runningOption,
   ]
 }

@@ -10,6 +10,8 @@ package enum DevicePreflight {
     case hostUnreachable = "device-host-unreachable"
     case package = "device-package-missing"
     case program = "device-program-missing"
+    /// The nodes are ready for a new device, but this command can't start corosync-qdevice.
+    case notStarted = "device-not-started"
     /// The qnetd host has signed a certificate for another cluster of the same name.
     case nameTaken = "device-name-taken"
   }

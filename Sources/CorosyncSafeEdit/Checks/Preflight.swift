@@ -92,19 +92,22 @@ public enum Preflight {
       advice: advice, isForcible: !isNeeded)
   }
 
-  /// `supplied` has the labels of the nodes that get the new file although they are not members.
+  /// `stopped` has the nodes that get the new file although they are not members.
   static func checkMembers(
     from old: Configuration, to new: Configuration, in state: ClusterState, isOfProxmox: Bool,
-    besides supplied: [String] = []
+    besides stopped: StoppedNodes = StoppedNodes()
   ) -> Finding? {
     let away = old.nodes(in: new.nodeIDs.subtracting(state.joinedIDs))
     if away.isEmpty { return nil }
     let missed = MissedChange(
-      from: old, to: new, in: state, isOfProxmox: isOfProxmox, besides: supplied)
+      from: old, to: new, in: state, isOfProxmox: isOfProxmox, besides: stopped.recipients)
+    let obstacles = stopped.obstacles.map {
+      "\(escaped($0.node)) can't be given the new file (\($0.message)); "
+    }
     return Finding(
       check: .members, message: notMembers(away.map { escaped($0.label) }),
-      risk: missed?.task ?? "the cluster lacks the votes of the missing nodes meanwhile",
-      advice: "to find the cause: \(away.doctorCommand)")
+      risk: missed?.task ?? "the change is not tried on the missing nodes, whose votes are lacking",
+      advice: obstacles.joined() + "to find the cause: \(away.doctorCommand)")
   }
 
   private static func checkVersion(_ configuration: Configuration, _ state: ClusterState)

@@ -20,6 +20,8 @@ public struct ChangeOutcome: Sendable {
 
   /// The restart; nil if none was allowed, or if changing the file has failed.
   ///
+  /// If the change has added a quorum device, this is the start of corosync-qdevice.
+  ///
   /// It is nil too if nodes were renumbered first. They restart as a part of changing the ``file``.
   /// So does a corosync-qdevice that needs a shorter timeout before the reload, unless that fails.
   public internal(set) var restart: Restart?
@@ -30,6 +32,9 @@ public struct ChangeOutcome: Sendable {
 
   /// The change as its plan has shown it.
   var plannedEdit: PreparedEdit?
+
+  /// The stopped nodes that have got the final file, and those that were to get it and have not.
+  package internal(set) var suppliedNodes = SuppliedNodes()
 
   /// The work that a successful change leaves to the operator.
   package internal(set) var tasksLeft: [ShownPlan.Tasks] = []
@@ -66,6 +71,7 @@ extension ChangeOutcome {
   /// Returns this outcome with the plan that has led to it, and the tasks that this leaves.
   func following(_ plan: ChangePlan) -> ChangeOutcome {
     var outcome = self
+    outcome.file = file?.adding(suppliedNodes.failures.map(\.description))
     if plan.changesFile { outcome.plannedEdit = plan.edit }
     if isSuccess { outcome.tasksLeft = plan.edit.presentation?.review.afterwards ?? [] }
     return outcome

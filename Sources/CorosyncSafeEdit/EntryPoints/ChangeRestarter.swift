@@ -130,6 +130,11 @@ final class ChangeRestarter {
     return ChangeOutcome(file: file, restart: run(.restart(onlyIfNeeded: true), asks: asks))
   }
 
+  /// Starts the device that a change has added, as the plan of that change has announced.
+  func startDevice(addedBy edit: PreparedEdit) -> ChangeOutcome.Restart {
+    prepareAndRun(.startDevice(addedBy: edit))
+  }
+
   /// Shows a job and runs it; `asks` is false if the user has agreed to it along with the change.
   func run(_ job: ClusterJob, asks: Bool) -> ChangeOutcome.Restart {
     prepareAndRun(job) { prepared in

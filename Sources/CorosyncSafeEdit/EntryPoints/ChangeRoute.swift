@@ -47,9 +47,7 @@ struct ChangeRoute: UsesEditContext {
     var confirmation = PlanConfirmation(observer: observer, request: request)
     return try ChangeAttempt.repeating(request, from: .thisNode, in: context) {
       attempt throws(SafeEditError) in
-      guard
-        var members = try ObservedMembers.read(for: request, allowing: methods, attempt, context),
-        let plan = try decide(for: &members, reviewer)
+      guard var members = try observe(in: attempt), let plan = try decide(for: &members, reviewer)
       else { return .needsAllMembers }
 
       if options.isDryRun || !plan.changesFile {
@@ -64,6 +62,20 @@ struct ChangeRoute: UsesEditContext {
       try restarter?.run(before: plan)
       return members.end(with: try members.run(plan).map { (plan, $0) })
     }
+  }
+
+  /// Reads the situation; if nodes are missing, again with those that can be given the new file.
+  private func observe(in attempt: ChangeAttempt) throws(SafeEditError) -> ObservedMembers? {
+    let members = try ObservedMembers.read(for: request, allowing: methods, attempt, context)
+    guard let situation = members?.situation, situation.work == .write,
+      let state = situation.edit.state
+    else { return members }
+    let edit = situation.edit
+    let stopsAll = methods.contains(.restart) && edit.plan.needsFullStop
+    guard !stopsAll, edit.preflight.contains(where: { $0.check == .members }),
+      let context = context.findingStoppedNodes(from: edit.live, to: edit.candidate, in: state)
+    else { return members }
+    return try ObservedMembers.read(for: request, allowing: methods, attempt, context)
   }
 
   /// Returns the plan that all nodes have checked; nil if the members have different files.
@@ -81,10 +93,31 @@ struct ChangeRoute: UsesEditContext {
     return try reviewer.completing(plan, review)
   }
 
-  /// Runs the restart at the end of a plan, if there is one; returns the outcome of the whole plan.
+  /// Does what a plan has after the change of the file; returns the outcome of the whole plan.
   private func finish(_ plan: ChangePlan, after file: FileOutcome) -> ChangeOutcome {
-    guard file.isSuccess, let restarter else { return ChangeOutcome(file: file).following(plan) }
-    return restarter.run(plan, after: file).following(plan)
+    let recipients = options.isDryRun ? [] : plan.edit.stoppedNodes.recipients
+    let supplied = StoppedNodeSupplier(context: context).supply(recipients)
+    var outcome = ChangeOutcome(file: file)
+    if file.isSuccess, let restarter { outcome = restarter.run(plan, after: file) }
+    if outcome.isSuccess, plan.startsDevice, !options.isDryRun {
+      outcome.restart = startDevice(addedBy: plan.edit, after: outcome)
+    }
+    outcome.suppliedNodes = supplied
+    return outcome.following(plan)
+  }
+
+  private func startDevice(addedBy edit: PreparedEdit, after outcome: ChangeOutcome)
+    -> ChangeOutcome.Restart
+  {
+    if outcome.restart == nil, let file = outcome.file {
+      observer.report(.willRestart(after: file))
+    }
+    if let restarter { return restarter.startDevice(addedBy: edit) }
+    do {
+      return try ChangeRestarter(context, request).startDevice(addedBy: edit)
+    } catch {
+      return .refused(error)
+    }
   }
 
   // MARK: Unfinished work
@@ -108,7 +141,9 @@ struct ChangeRoute: UsesEditContext {
     if file.isSuccess, let restarter {
       outcome = restarter.restartIfNeeded(after: file, asks: true)
     }
-    outcome.tasksLeft = SafeEditor(context).tasksLeft(afterFinishing: file)
+    if !options.isDryRun { outcome.suppliedNodes = context.supplyStoppedNodesAfterRecovery() }
+    outcome.tasksLeft = SafeEditor(context)
+      .tasksLeft(afterFinishing: file, besides: outcome.suppliedNodes)
     return outcome
   }
 

@@ -17,6 +17,9 @@ public struct RecoveryOutcome: Sendable {
   /// The series that was not resumed, because one of the ``changes`` did not succeed.
   public internal(set) var skippedSeries: ChangeSeries?
 
+  /// The stopped nodes that have got the members' file in the end.
+  package internal(set) var suppliedNodes = SuppliedNodes()
+
   /// What a dry run has found in place of ``changes`` and ``series``.
   package internal(set) var preview: RecoveryPreview?
 

@@ -89,14 +89,18 @@ package struct RecoveryRunner {
     let series = try editor.openSeries().first
     caller.didRecover(outcome.changes, leaving: series)
 
-    guard let series else { return outcome }
-    // A step that could not be verified is not tried again automatically.
-    guard outcome.failedChanges(going: direction).isEmpty else {
-      outcome.skippedSeries = series
-      return outcome
+    if let series {
+      // A step that could not be verified is not tried again automatically.
+      guard outcome.failedChanges(going: direction).isEmpty else {
+        outcome.skippedSeries = series
+        return outcome
+      }
+      try caller.willBegin(.series(series))
+      outcome.series = try editor.resume(series, direction)
     }
-    try caller.willBegin(.series(series))
-    outcome.series = try editor.resume(series, direction)
+    if direction != .stay {
+      outcome.suppliedNodes = editor.context.supplyStoppedNodesAfterRecovery()
+    }
     return outcome
   }
 }

@@ -20,6 +20,9 @@ extension SafeEditor {
   /// If corosync is stopped on this node, and the quorate partition runs the requested settings, this
   /// node gets that partition's file, with its `config_version`.
   ///
+  /// Another node whose corosync is stopped gets the final file for its next start. A quorum device
+  /// that the change adds is started, if the nodes are ready for it.
+  ///
   /// This blocks the thread. In asynchronous code, call ``applyAsync(_:allowing:)``.
   ///
   /// - Parameters:
@@ -30,7 +33,8 @@ extension SafeEditor {
   public func apply(_ request: EditRequest, allowing methods: ChangeMethods = [])
     throws(SafeEditError) -> ChangeOutcome
   {
-    guard !methods.isEmpty, !options.isDryRun, let turn = try CommandTurn(for: self) else {
+    let mayRunJob = !methods.isEmpty || mayStartDevice(for: request)
+    guard mayRunJob, !options.isDryRun, let turn = try CommandTurn(for: self) else {
       return try applyNow(request, methods)
     }
     defer { turn.end() }
@@ -62,8 +66,11 @@ extension SafeEditor {
   }
 
   /// Returns the tasks that an earlier program's change leaves; empty unless it has succeeded.
-  package func tasksLeft(afterFinishing outcome: FileOutcome) -> [ShownPlan.Tasks] {
-    outcome.finishedChange.map(tasks(afterChanging:to:)) ?? []
+  package func tasksLeft(afterFinishing outcome: FileOutcome, besides supplied: SuppliedNodes)
+    -> [ShownPlan.Tasks]
+  {
+    guard let (old, new) = outcome.finishedChange else { return [] }
+    return tasks(afterChanging: old, to: new, besides: supplied.labels)
   }
 
   /// Returns the request of this program and its user.
@@ -84,6 +91,15 @@ extension SafeEditor {
     var methods = cluster == nil ? methods.subtracting(.steps) : methods
     if needsNoRestart(for: request) { methods.remove(.restart) }
     return try ChangeRoute.run(request, allowing: methods, in: context)
+  }
+
+  /// True if a whole file, which all nodes may get at once, adds a device or meets the start of one.
+  private func mayStartDevice(for request: EditRequest) -> Bool {
+    guard cluster != nil, case .candidate(let bytes, _) = request.content,
+      configuration(bytes).quorum.device != nil
+    else { return false }
+    return (try? liveConfiguration())?.quorum.device == nil
+      || (try? jobFolder.record())?.kind == SetUpDeviceJob.name
   }
 
   /// True if a file that owns the cluster reaches a stopped node, which will start with it anyway.

@@ -5,9 +5,10 @@ import FoundationEssentials
 
 extension ClusterJob {
   /// Adds a node to the file, copies the file and the key to its machine, and starts
-  /// corosync there, as well as Pacemaker if the members run it.
+  /// corosync there, as well as corosync-qdevice and Pacemaker if the members run them.
   ///
-  /// Each of the two is enabled at boot if a member has it enabled.
+  /// These services are enabled at boot as on the members. Without fencing, `two_node` is off in
+  /// the end.
   /// If the machine runs a cluster without other nodes, that is stopped first. If the node has no
   /// id, it gets one that the running cluster has never seen.
   public static func addNode(_ node: AddNode) -> ClusterJob {
@@ -149,7 +150,12 @@ extension JoinClusterJob {
     }
     let wanted = Configuration(documents[documents.count - 1])
     // Only the first change can be checked now, because a later one needs its result to be running.
-    let firstChange = operations.isEmpty ? nil : try context.dryRun(Array(operations.prefix(1)))
+    let firstChange = try operations.first.map { operation throws(StepFailure) in
+      // The job gives the node the device, or leaves that as a task.
+      try context.dryRun([operation]) {
+        $0.hazardRules = $0.hazardRules.without([.deviceNodesChanged])
+      }
+    }
     let newcomer = wanted.nodes.filter { $0.name?.value == name }
       .map { Participant($0, isMember: false) }
     let members = live.nodes(in: state.joinedIDs).map { Participant($0, isMember: true) }
@@ -160,13 +166,16 @@ extension JoinClusterJob {
       guard missing.isEmpty else { throw StepFailure(refused: .unreachable(missing, edit)) }
     }
     try context.reach(members + newcomer)
-    var plan = try checkedPlan(documents, newcomer: name, cluster: live, context)
+    let settled = wanted.withoutTemporaryTwoNode(since: live)
+    var plan = try checkedPlan(documents, then: settled, newcomer: name, cluster: live, context)
     let isOnlyChange = operations.count == 1
     if isOnlyChange { plan.change = firstChange }
     var work = WorkOfCaller()
     work.startedNodes = [name]
+    work.startsDevice = (plan.job as? JoinClusterJob)?.device != nil
+    let result = settled.map { Configuration($0) } ?? wanted
     plan.shown = plan.shown.adding(
-      try context.review(from: live, to: wanted, in: state, besides: work))
+      try context.review(from: live, to: result, in: state, besides: work))
     return plan
   }
 
@@ -191,9 +200,10 @@ extension JoinClusterJob {
   /// Checks the new machines, and says what happens to them.
   ///
   /// `documents` and `newcomer` become the job's ``contents`` and ``newcomer``. `cluster` is the
-  /// file that the members run now, or that of the new cluster.
+  /// file that the members run now, or that of the new cluster. `settled` is the ``finalContent``.
   fileprivate static func checkedPlan(
-    _ documents: [Document], newcomer: String?, cluster: Configuration, _ context: JobContext
+    _ documents: [Document], then settled: Document? = nil, newcomer: String?,
+    cluster: Configuration, _ context: JobContext
   ) throws(StepFailure) -> JobPlan {
     let states = try context.states(
       of: context.outsiders, services: SystemService.stack, with: [.dependents])
@@ -215,6 +225,21 @@ extension JoinClusterJob {
     let enablesCorosync = boot?.services.contains(.corosync) ?? true
     if enablesCorosync {
       shown.changes.append("\(names): enable corosync at boot")
+    }
+    if let boot, let machine = states.first {
+      let startsAtBoot = !boot.services.isEmpty || machine.state[.corosync].isEnabled
+      job.device = try DeviceOfNewcomer.plan(
+        for: machine, joining: cluster, startsAtBoot: startsAtBoot, &shown, context)
+    }
+    if let settled {
+      job.finalContent = Data(settled.bytes)
+      shown.changes.append("once \(names) has joined: turn two_node off again")
+      shown.effects.append(
+        ShownPlan.Effect(
+          "quorum", "in the end: \(QuorumEffect(from: cluster, to: Configuration(settled)).after)"))
+      shown.notes.append(
+        "two_node ends off, because both nodes could otherwise act alone; if either fails, the "
+          + "other loses quorum; to add a third vote: \(here: "corosync-edit qdevice setup HOST")")
     }
     job.planPacemaker(on: states, like: members, &shown)
     shown.notes += states.compactMap { boot?.note(for: $0) }

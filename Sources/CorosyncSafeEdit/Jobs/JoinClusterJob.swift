@@ -28,12 +28,24 @@ struct JoinClusterJob: Job {
   /// That daemon would join with its old file as soon as the members list the node again.
   var runsAsNewNode: Bool?
 
+  /// Nil unless the newcomer gets the quorum device of the members.
+  var device: DeviceOfNewcomer?
+
+  /// The file without `two_node`, if that is needed only until the second node has joined.
+  var finalContent: Data?
+
   fileprivate var isNewCluster: Bool { newcomer == nil }
 
   var steps: [any JobStep] {
     let stop: any JobStep = StopServicesOnNewcomers(job: self)
-    let join: [any JobStep] = [SendFilesToNewcomers(job: self), StartCorosync()]
-    let enable = stepsToEnable(.corosync, byDefault: true)
+    var join: [any JobStep] = [SendFilesToNewcomers(job: self), StartCorosync(job: self)]
+    var enable = stepsToEnable(.corosync, byDefault: true)
+    if let device {
+      join = device.preparation + join + [device.start]
+      if device.startsAtBoot {
+        enable.append(EnableService(service: .device, machines: \.outsiders, former: former))
+      }
+    }
     let changesMembersFile = contents.count > 1
     guard let newcomer, changesMembersFile else { return [stop] + join + enable }
 
@@ -49,12 +61,20 @@ struct JoinClusterJob: Job {
 
   // These can't be undone: once Pacemaker runs on a machine, it may have resources there.
   var finalSteps: [any JobStep] {
-    guard let pacemakers, !pacemakers.isEmpty else {
-      return stepsToEnable(.pacemaker, byDefault: false)
+    var steps = device?.finalSteps ?? []
+    if let finalContent {
+      steps.append(
+        ChangeFile(title: "turn two_node off", contents: contents.suffix(1) + [finalContent]))
     }
-    let start: [any JobStep] = [StartPacemaker(machines: pacemakerMachines)]
-    return start + stepsToEnable(.pacemaker, byDefault: !isNewCluster)
+    guard let pacemakers, !pacemakers.isEmpty else {
+      return steps + stepsToEnable(.pacemaker, byDefault: false)
+    }
+    steps.append(StartPacemaker(machines: pacemakerMachines))
+    return steps + stepsToEnable(.pacemaker, byDefault: !isNewCluster)
   }
+
+  /// The last change of the file makes the steps look undone that have led to the one before.
+  var lastingSteps: [any JobStep] { finalContent == nil ? steps : [] }
 
   /// Returns the step that enables a service, or none.
   ///
@@ -285,6 +305,7 @@ private struct SendFilesToNewcomers: JobStep {
 
 /// The step that starts corosync on the new machines, and waits until they see all members.
 private struct StartCorosync: JobStep {
+  let job: JoinClusterJob
   let title = "start corosync, and wait until all nodes have joined"
 
   func daemons(_ context: JobContext) -> [DaemonEffect] {
@@ -292,12 +313,18 @@ private struct StartCorosync: JobStep {
   }
 
   func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    try context.missingMembers(on: context.outsiders, of: context.machines).isEmpty
+    try missingMembers(context).isEmpty
+  }
+
+  private func missingMembers(_ context: JobContext) throws(StepFailure) -> [Objection] {
+    // The new node may be quorate only with the vote of the device, which the next step brings.
+    try context.missingMembers(
+      on: context.outsiders, of: context.machines, needsQuorum: job.device?.awaitsVote != true)
   }
 
   func run(_ context: JobContext) throws(StepFailure) {
     try context.perform(ControlService(.corosync, .start), on: context.outsiders)
-    try context.awaitMembership(of: context.outsiders)
+    try context.wait { () throws(StepFailure) in try missingMembers(context) }
   }
 
   var voterStoppedByUndo: JobUndoCheck.Voter? { .outsiders }

@@ -5,7 +5,8 @@ import FoundationEssentials
 extension ClusterJob {
   /// Rotates the key of a running cluster, and enables encryption if it is off.
   ///
-  /// No member leaves the cluster. An offline node gets the key if it is reachable over ssh.
+  /// No member leaves the cluster. A stopped node gets the key if it is reachable over ssh; beside
+  /// any other offline node, the check `members` refuses the job.
   public static var renewKey: ClusterJob {
     ClusterJob(subject: RenewKeyJob.name, plan: RenewKeyJob.plan)
   }
@@ -42,8 +43,7 @@ struct RenewKeyJob: Job {
   /// The checksums of the former key files; only a node that has one of them gets the new key.
   let formerKeys: Set<String>
 
-  /// The names of the nodes that are offline and get the new key.
-  let recipients: Set<String>
+  var replacedKeys: Set<String>? { formerKeys }
 
   var steps: [any JobStep] {
     [
@@ -70,48 +70,6 @@ struct RenewKeyJob: Job {
   func summary(on names: [String]) -> String {
     "\(list(names)) \(names.count == 1 ? "uses" : "use") the new key"
   }
-
-  func finish(_ context: JobContext) -> [Objection] {
-    guard let (live, state) = try? context.cluster() else {
-      let warning = Objection(
-        message: "corosync does not respond, so offline nodes were not given the new key",
-        advice: "check all nodes: \(here: "corosync-edit doctor")")
-      return [warning]
-    }
-    let absent = NodeAbsentAtKeyRenewal.all(in: live, state, keys: formerKeys, context)
-    var supplied: [String] = []
-    var warnings: [Objection] = []
-    for node in absent {
-      let label = node.node.label
-      let isAnnounced = recipients.contains(label)
-      do {
-        guard isAnnounced else { throw Objection(message: "the plan has left it out") }
-        try node.give(keyAt: place, with: live, context)
-        supplied.append(escaped(label))
-      } catch {
-        // The plan has the task of a node that it has left out, but a resumed job shows none.
-        guard isAnnounced || context.isResumed else { continue }
-        let others = absent.map(\.node.label).filter { $0 != label }
-        warnings.append(
-          Objection(
-            node: label, message: "it did not get the new key: \(Objection(error).message)",
-            advice: task(for: state, besides: others) ?? ""))
-      }
-    }
-    if let result = supplied.clause(having: "the new key and file for the next start") {
-      context.furtherResults.append(result)
-    }
-    return warnings
-  }
-
-  /// Returns the task for the nodes that have missed the renewal.
-  private func task(for state: ClusterState, besides others: [String]) -> String? {
-    let files = contents.prefix(2).map { Configuration(ofClusterNode: $0) }
-    // Without the key, a node has no effect on the members, on Proxmox VE or elsewhere.
-    return MissedChange(
-      from: files[0], to: files[1], in: state, isOfProxmox: false, besides: others)?
-      .task
-  }
 }
 
 // MARK: The plan
@@ -133,20 +91,20 @@ extension RenewKeyJob {
     let states = try context.states(of: context.members, keys: paths)
     try WriteTemporaryKey.requireUsualKey(of: live, states, context)
     let formerKeys = Set(states.filter { $0.machine == context.here }.flatMap(\.state.keys.values))
-    let away = NodeAbsentAtKeyRenewal.all(in: live, state, keys: formerKeys, context)
-    let recipients = away.filter { $0.obstacle == nil }
-    let leftWithoutKey = away.filter { $0.obstacle != nil }
+    let contents = try refusing(rethrowing(contents(of: live, key, editor), as: SafeEditError.edit))
+    let stopped = try context.supplier(replacing: formerKeys)
+      .survey(from: live, to: Configuration(ofClusterNode: contents[2]), in: state)
     var forced = CheckName.harmlessTogether.union(ShortTimers.checksWaivedAtEnd)
-    // The job deals with absent nodes at its end, so they need no `--force`, except on Proxmox VE.
-    if !away.isEmpty, !editor.store.backend.distributes {
+    // An interrupted renewal has to go on, and has locked the other nodes out already.
+    if stopped.obstacles.isEmpty ? !stopped.recipients.isEmpty : isResumed {
       forced.insert(.members)
     }
     let job = RenewKeyJob(
-      path: key.path, place: key.place,
-      contents: try refusing(rethrowing(contents(of: live, key, editor), as: SafeEditError.edit)),
-      forced: forced.rawValues, formerKeys: formerKeys,
-      recipients: Set(recipients.map(\.node.label)))
-    if !isResumed, !forced.contains(.members) { try job.refuseAbsentNodes(live, state, context) }
+      path: key.path, place: key.place, contents: contents, forced: forced.rawValues,
+      formerKeys: formerKeys)
+    if !forced.contains(.members) {
+      try job.refuseAbsentNodes(of: live, in: state, besides: stopped, context)
+    }
     let names = context.members.map { escaped($0.name) }
     var shown = ShownPlan()
     shown.changes =
@@ -163,8 +121,11 @@ extension RenewKeyJob {
     let ofCsync2 = csync2Objections(of: states, in: live)
     if !isResumed { try context.refuse(ofCsync2) }
     shown.warn(ofCsync2.map { "\($0.message); \($0.advice)" })
-    shown.notes = recipients.map(\.note)
-    shown.warn(leftWithoutKey.map(\.note))
+    shown.notes = stopped.notes(giving: "the new key and file")
+    shown.warn(
+      stopped.obstacles.map {
+        "\(escaped($0.node)) won't get the key that it needs to rejoin: \($0.message)"
+      })
     // The first step gives the usual key file to members that have another one.
     let haveSameKey = Set(states.map(\.state.keys)).count == 1
     // An installed corosync that always encrypts refuses any test with the present file.
@@ -173,18 +134,18 @@ extension RenewKeyJob {
       && states.contains { $0.state.installedRelease?.isAlwaysEncrypted == true }
     return JobPlan(
       job: job, shown: shown, rehearsal: haveSameKey && !isUpgraded ? .emptyChange : .none,
-      recipients: recipients.map(\.node.label), isPastReturn: isResumed)
+      stoppedNodes: stopped, isPastReturn: isResumed)
   }
 
   /// Throws if nodes are not members; unlike the rehearsal, this knows what becomes of them.
   private func refuseAbsentNodes(
-    _ live: Configuration, _ state: ClusterState, _ context: JobContext
-  )
-    throws(StepFailure)
-  {
+    of live: Configuration, in state: ClusterState, besides stopped: StoppedNodes,
+    _ context: JobContext
+  ) throws(StepFailure) {
+    // Without the key, a node has no effect on the members, on Proxmox VE or elsewhere.
     let finding = Preflight.checkMembers(
-      from: live, to: Configuration(ofClusterNode: contents[1]), in: state, isOfProxmox: true,
-      besides: Array(recipients))
+      from: live, to: Configuration(ofClusterNode: contents[1]), in: state, isOfProxmox: false,
+      besides: stopped)
     try context.refuse(finding.map { [Objection($0)] } ?? [])
   }
 

@@ -20,3 +20,10 @@ extension ServicesAtBoot {
       + "\(newcomer.state.line("systemctl disable \(own)"))"
   }
 }
+
+extension [ParticipantState] {
+  /// The names of the machines that start corosync at boot.
+  var namesStartingAtBoot: [String] {
+    filter { _, state in ServicesAtBoot.startCorosync { state[$0] } }.map(\.machine.name)
+  }
+}

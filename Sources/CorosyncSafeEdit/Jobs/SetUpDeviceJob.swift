@@ -41,17 +41,19 @@ struct SetUpDeviceJob: Job {
   /// The members that start corosync at boot; nil in earlier records, where it means all.
   var startingAtBoot: [String]?
 
+  /// True if a change has added the device already, with the certificates in place; nil means false.
+  var onlyStarts: Bool?
+
   /// True if a running corosync-qdevice must start again, for new settings or certificates.
   fileprivate var needsRestart: Bool { makesCertificates || changesFile }
 
   private var changesFile: Bool { contents.first != contents.last }
 
   var steps: [any JobStep] {
-    let starting: [any JobStep] = [
-      MakeCertificates(job: self),
-      ChangeFile(title: "add the device to the file", contents: contents),
-      StartDevice(job: self),
+    var starting: [any JobStep] = [
+      ChangeFile(title: "add the device to the file", contents: contents), StartDevice(job: self),
     ]
+    if onlyStarts != true { starting.insert(MakeCertificates(job: self), at: 0) }
     let noMemberStartsAtBoot = startingAtBoot == []
     if noMemberStartsAtBoot { return starting }
     return starting + [EnableService(service: .device, machines: machinesToEnable, former: former)]
@@ -65,7 +67,9 @@ struct SetUpDeviceJob: Job {
     startingAtBoot?.contains(member.name) ?? true
   }
 
-  var finalSteps: [any JobStep] { [RemoveOldCertificates()] }
+  var finalSteps: [any JobStep] {
+    onlyStarts == true ? [] : [RemoveOldCertificates(machines: \.members)]
+  }
 
   func repeatChecks(_ context: JobContext) throws(StepFailure) {
     if try StartDevice(job: self).isDone(context) { return }
@@ -97,6 +101,15 @@ struct SetUpDeviceJob: Job {
 
   func summary(on names: [String]) -> String {
     "the device at \(redacted(host)) is voting on \(list(names))"
+  }
+
+  func summaryOfUndoing(_ context: JobContext) -> String? {
+    guard onlyStarts == true else { return nil }
+    if let live = try? context.cluster().live, live.quorum.device == nil {
+      return "the device did not vote, and is removed from the file again"
+    }
+    return "the file has the device, but it does not vote; to set it up: "
+      + "\(here: "corosync-edit qdevice setup \(host)")"
   }
 
   fileprivate func reachHost(_ context: JobContext) throws(StepFailure) -> any DeviceHost {
@@ -138,7 +151,9 @@ extension SetUpDeviceJob {
     do {
       // The job restarts corosync-qdevice right after the reload.
       change = try context.dryRun(operations(host: host, settings, for: live)) { options in
-        options.hazardRules = options.hazardRules.without([.deviceTimeoutLowered])
+        options.hazardRules = options.hazardRules.without([
+          .deviceSettingPending, .deviceTimeoutLowered,
+        ])
       }
     } catch {
       // If a node has left meanwhile, this call throws and reports that instead, because the
@@ -159,10 +174,7 @@ extension SetUpDeviceJob {
       host: host, cluster: isUnencrypted ? nil : clusterName,
       contents: [live.document.bytes, withLiveVersion?.bytes ?? change.edit.bytes].map { Data($0) },
       former: ServiceStatesBeforeJob(states))
-    let startingAtBoot = states.filter { member in
-      ServicesAtBoot.startCorosync { service in member.state[service] }
-    }
-    job.startingAtBoot = startingAtBoot.map(\.machine.name)
+    job.startingAtBoot = states.namesStartingAtBoot
     var shown = ShownPlan()
     shown.notes = try job.checkMachines(context)
     if let cluster = job.cluster {
@@ -470,18 +482,6 @@ private struct StartDevice: StoppingStep {
 
   func undo(_ context: JobContext) throws(StepFailure) {
     try context.perform(ControlService(.device, .stop), on: context.members)
-  }
-}
-
-private struct RemoveOldCertificates: JobStepWithoutUndo {
-  let title = "remove the old certificates"
-
-  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
-    try context.outputs(of: DeviceTask.readUnverified, on: context.members).allSatisfy(\.isEmpty)
-  }
-
-  func run(_ context: JobContext) throws(StepFailure) {
-    try context.perform(DeviceTask.keep, on: context.members)
   }
 }
 

@@ -6,9 +6,13 @@ import SystemPackage
 
 /// Prints the result of a command that changes a file.
 struct ChangeOutcomePrinter: Sendable {
-  /// The last words if the program ends between a change and its restart.
-  static var stateBeforeRestart: String {
-    "the file is in place, but no node was restarted; to do that: "
+  /// Returns the last words if the program ends between a change and its restart.
+  static func stateBeforeRestart(after file: FileOutcome) -> String {
+    if let edit = file.edit, edit.addsDevice, let host = edit.candidate.quorum.device?.net.host {
+      return "the file is in place, but corosync-qdevice was not started; to do that: "
+        + "\(here: "corosync-edit qdevice setup \(host.withoutSecret)")"
+    }
+    return "the file is in place, but no node was restarted; to do that: "
       + "\(here: "corosync-edit restart --if-needed")"
   }
 
@@ -29,6 +33,7 @@ struct ChangeOutcomePrinter: Sendable {
 
   /// Prints an outcome, in JSON as one value; throws the exit code unless it is a success.
   func show(_ outcome: ChangeOutcome) throws {
+    defer { screen.show(outcome.suppliedNodes) }
     if let file = outcome.file {
       if let path = options.output, case .single(let change) = file {
         return try write(change, to: path)
@@ -68,8 +73,7 @@ struct ChangeOutcomePrinter: Sendable {
   private func show(_ restart: ChangeOutcome.Restart, of outcome: ChangeOutcome) throws {
     let file = outcome.file
     var printer = JobPrinter(path: target.path, screen: screen)
-    let isFileInPlace = file != nil && !options.dryRun
-    if isFileInPlace { printer.stateIfRefused = Self.stateBeforeRestart }
+    if let file, !options.dryRun { printer.stateIfRefused = Self.stateBeforeRestart(after: file) }
     if outcome.hasRestoredFiles { printer.stateIfRefused = Self.stateAfterRestoredFiles }
     switch restart {
     case .refused(let error):
@@ -136,6 +140,14 @@ struct ChangeOutcomePrinter: Sendable {
   /// Returns the lines about the findings of a file for which no plan was shown.
   private func remarksOnUnchangedFile(_ edit: PreparedEdit) -> [String] {
     PlanLayout(plan: composer.findings(in: edit)).remarks.joined().map(\.text)
+  }
+}
+
+extension PlanScreen {
+  /// Prints which stopped nodes have got the members' file, and what the others need.
+  func show(_ supplied: SuppliedNodes) {
+    if let summary = supplied.summary, console.format == .text { console.output(summary) }
+    console.note(supplied.failures.map { hintLine("for \(escaped($0.node)): \($0.advice)") })
   }
 }
 

@@ -180,7 +180,7 @@ struct ChangeReporter: EditObserver {
       console.complain(reasons.map { "warning: the rollback is held, because \($0)" })
     case .willRestart(let outcome):
       showFileOutcome(outcome)
-      signals?.mayEnd(saying: [ChangeOutcomePrinter.stateBeforeRestart])
+      signals?.mayEnd(saying: [ChangeOutcomePrinter.stateBeforeRestart(after: outcome)])
     case .rollingBack(let reasons, let isInterruption):
       willRollBack(for: reasons, isAfterSignal: isInterruption)
     }

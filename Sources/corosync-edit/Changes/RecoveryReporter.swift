@@ -120,10 +120,12 @@ struct RecoveryReporter: RecoveryCaller {
     if case .move = stage {
       try showMove(outcome.move, target)
     } else {
+      defer { target.screen.show(outcome.suppliedNodes) }
       try showChanges(outcome, target, editor)
     }
     if !options.isDryRun, let finished = outcome.move ?? outcome.series.map(FileOutcome.series) {
-      console.note(leftToDo: editor.tasksLeft(afterFinishing: finished))
+      console.note(
+        leftToDo: editor.tasksLeft(afterFinishing: finished, besides: outcome.suppliedNodes))
     }
   }
 

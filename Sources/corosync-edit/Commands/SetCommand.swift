@@ -13,6 +13,7 @@ struct SetCommand: ChangingCommand {
 
         corosync-edit set totem.token 5000
         corosync-edit set totem.token=10s 'nodelist.node[name=uno].quorum_votes=2'
+        corosync-edit set totem.token=5000 --unset totem.consensus
         corosync-edit set totem.token 5000 --file other.conf
       """)
 
@@ -23,6 +24,12 @@ struct SetCommand: ChangingCommand {
 
   @Flag(help: "Translate true and false to what the key expects, such as on, yes or 1.")
   var booleans = false
+
+  @Option(
+    help: ArgumentHelp(
+      "Also remove this key or section, in the same change; can be repeated.", valueName: "path"),
+    transform: { try ConfigurationPath(parsing: $0) })
+  var unset: [ConfigurationPath] = []
 
   @OptionGroup var options: AllChangeOptions
 
@@ -39,7 +46,7 @@ struct SetCommand: ChangingCommand {
     frontEnd.corrections[.keyNotRead] = correctedCommand(for: operations, target).map {
       "you probably meant: \(command: $0)"
     }
-    try frontEnd.run(.operations(operations))
+    try frontEnd.run(.operations(try target.removals(of: unset) + operations))
   }
 
   /// Returns a corrected command if the typed one would write a key that no program reads.

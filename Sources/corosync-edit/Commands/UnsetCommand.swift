@@ -20,14 +20,21 @@ struct UnsetCommand: ChangingCommand {
 
   func run() throws {
     let target = try TargetFile(files, console, for: change)
-    let index = try target.configuration().index
+    try ChangeFrontEnd(target, change).run(.operations(try target.removals(of: paths)))
+  }
+}
+
+extension TargetFile {
+  /// Returns the operations that remove paths; prints a note for each one that the file lacks.
+  func removals(of paths: [ConfigurationPath]) throws -> [any EditOperation] {
+    if paths.isEmpty { return [] }
+    let index = try configuration().index
     let missing = paths.filter { !index.has($0) }
     if missing.count < paths.count { try refuseFiles(among: missing) }
     for path in missing {
       console.note("note: there is no \"\(path.label)\", so it is not removed\(path.didYouMean)")
     }
-    let removals = paths.map(LazyEditOperation.removeIfPresent)
-    try ChangeFrontEnd(target, change).run(.operations(removals))
+    return paths.map(LazyEditOperation.removeIfPresent)
   }
 
   /// Throws if a path that the file does not have was probably meant as a file.

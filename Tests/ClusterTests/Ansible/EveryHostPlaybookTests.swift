@@ -28,9 +28,11 @@ extension JobTests {
       try converge(token: 4000)
 
       try cluster.stopDaemon("uno")
-      for token in [4500, 5000] {
-        try cluster.require(
-          "corosync-edit set totem.token \(token) --force members --yes", on: "dos")
+      try cluster.leavingOut("uno") {
+        for token in [4500, 5000] {
+          try cluster.require(
+            "corosync-edit set totem.token \(token) --force members --yes", on: "dos")
+        }
       }
       try converge(token: 5000, bringingBack: "uno")
 

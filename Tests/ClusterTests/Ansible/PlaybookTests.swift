@@ -52,6 +52,32 @@ extension JobTests {
       try followKeysWithRestart()
     }
 
+    /// The short token alone would be refused beside the long ping timers.
+    @Test func `keys are set and removed in one change`() throws {
+      defer { cluster.takeDown() }
+      let link = "totem.interface.0"
+      try cluster.require(
+        "corosync-edit set --yes totem.token=30000 \(link).knet_ping_interval=1000 "
+          + "\(link).knet_ping_timeout=15000")
+      let playbook = try folder.write(
+        "keys.yml",
+        """
+        - hosts: clusters
+          gather_facts: false
+          tasks:
+            - corosync_edit.cluster.config:
+                settings:
+                  totem.token: 3000
+                  \(link).knet_ping_interval: null
+                  \(link).knet_ping_timeout: null
+
+        """)
+      try play(playbook, changes: true)
+      let file = try cluster.commonFile()
+      #expect(file.contains("token: 3000\n") && !file.contains("knet_ping"), "\(file)")
+      try play(playbook, changes: false)
+    }
+
     @Test func `the module reports what blocks a change, also in check mode`() throws {
       defer { cluster.takeDown() }
       let playbook = try folder.write("template.yml", Self.templatePlaybook)

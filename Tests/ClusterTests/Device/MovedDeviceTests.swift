@@ -40,8 +40,9 @@ extension DeviceTests {
 
       try moveHost(from: 100, to: 99, in: lab)
       try lab.require("corosync-edit status; :", prints: "no node may fail")
-      try lab.require(
-        "corosync-edit qdevice set --host 10.10.0.99 --yes", prints: "restart --if-needed")
+      let move = "corosync-edit qdevice set --host 10.10.0.99 --yes"
+      try lab.require(move, status: 1, prints: "restart of corosync-qdevice, add --restart")
+      try lab.require("\(move) --force device-setting-pending", prints: "restart --if-needed")
       let report = try lab.require(
         "corosync-edit doctor", status: 1, prints: "host 10.10.0.100 instead of 10.10.0.99")
       #expect(!report.contains("certificates"), "\(report)")

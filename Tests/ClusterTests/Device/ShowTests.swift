@@ -54,7 +54,9 @@ extension DeviceTests {
       try lab.expect(Votes(3, of: 3, needed: 2))
 
       // A change that waits for a restart.
-      let set = try lab.edit(["qdevice", "set", "--tie-breaker", "highest", "--yes"])
+      let set = try lab.edit([
+        "qdevice", "set", "--tie-breaker", "highest", "--force", "device-setting-pending", "--yes",
+      ])
       #expect(set.status == 0, "\(set)")
       let differs = try lab.edit(["qdevice", "show"])
       #expect(

@@ -71,7 +71,7 @@ extension DeviceLab {
       "--tie-breaker", scenario.tieBreaker, "--keep-active", scenario.keepActive ? "on" : "off",
     ]
     // No corosync-qdevice is running that other votes could end.
-    let unasked = ["--yes", "--force", "device-ended"]
+    let unasked = ["--yes", "--force", "device-ended", "--force", "device-setting-pending"]
     let changed =
       try file().contains("device {")
       ? edit(["qdevice", "set", "--algorithm", scenario.algorithm] + unasked + options)

@@ -88,7 +88,9 @@ extension DeviceTests {
     /// A running ffsplit is used until corosync-qdevice restarts, and ends with any votes but 1.
     @Test func otherVotesEndCorosyncQdevice() throws {
       try withDevice {
-        let algorithm = ["qdevice", "set", "--algorithm", "lms", "--yes"]
+        let algorithm = [
+          "qdevice", "set", "--algorithm", "lms", "--force", "device-setting-pending", "--yes",
+        ]
         let changes = [
           algorithm, ["set", "quorum.device.votes", "2", "--yes"],
           ["set", "nodelist.node[name=uno].quorum_votes", "2", "--yes"],

@@ -78,7 +78,9 @@ extension DeviceTests {
       try lab.startDevices()
       try lab.expect(Self.complete)
       let watch = try QuorumWatch(lab)
-      let set = try lab.edit(["qdevice", "set", "--algorithm", "lms", "--yes"])
+      let set = try lab.edit([
+        "qdevice", "set", "--algorithm", "lms", "--force", "device-setting-pending", "--yes",
+      ])
       #expect(set.status == 0, "\(set)")
       #expect(set.errors.contains("once it has stopped on all nodes"), "\(set)")
       try lab.cluster.device("stop", "uno")

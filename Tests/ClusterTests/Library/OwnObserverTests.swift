@@ -26,7 +26,9 @@ import Testing
     try expectDeclined("restart", in: lab)
 
     try lab.stopDaemon("tres")
-    try lab.require("corosync-edit set totem.token 4000 --force members --yes")
+    try lab.leavingOut("tres") {
+      try lab.require("corosync-edit set totem.token 4000 --force members --yes")
+    }
     try expectDeclined("repair", in: lab)
     try lab.require("corosync-edit doctor --fix --yes")
 

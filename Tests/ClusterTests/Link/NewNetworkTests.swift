@@ -171,7 +171,7 @@ extension MovingClusterTests {
       let lab = try LabCluster.withSSH()
       try lab.stopDaemon("tres")
       try lab.waitForMembership()
-      let moved = try lab.edit(move + ["--force", "members"])
+      let moved = try lab.leavingOut("tres") { try lab.edit(move + ["--force", "members"]) }
       let advice = try #require(
         moved.errors.firstMatch(of: /tres .*: corosync-edit (.+)/), "\(moved)")
       let repair = try lab.edit(advice.1.split(separator: " ").map(String.init) + ["--yes"])

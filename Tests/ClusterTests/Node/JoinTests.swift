@@ -111,7 +111,9 @@ extension JobTests {
     @Test func aNodeSaysWhyItDoesNotJoin() throws {
       try lab.stopDaemon("tres")
       try lab.waitForMembership()
-      _ = try edit("set", "totem.token", "5000", "--force", "members", "--yes")
+      try lab.leavingOut("tres") {
+        try edit("set", "totem.token", "5000", "--force", "members", "--yes")
+      }
       let version = try #require(try lab.value("totem.config_version", on: "uno"))
       let reason = "the cluster runs config_version \(version)"
       #expect(try edit("status", on: "tres").output.contains(reason))

@@ -22,9 +22,9 @@ struct DeviceRefusalTests {
     defer { lab.takeDown() }
     try lab.require("corosync-edit \(Self.setup) --yes")
     let check = "device-host-unreachable"
-    let typo = "set quorum.device.net.host 10.10.0.99"
+    let typo = "set quorum.device.net.host 10.10.0.99 --force device-setting-pending"
     try lab.requireRefusalOnBothRoutes(of: typo, by: check)
-    try lab.requireRefusal(of: "qdevice set --port 5999", by: check)
+    try lab.requireRefusal(of: "qdevice set --port 5999 --force device-setting-pending", by: check)
     try lab.requireRestores(afterForcing: check, typo)
 
     // A pair needs the vote, so a wrong host is refused during an outage of the device too.

@@ -46,14 +46,15 @@ extension PlainClusterTests {
       try makeStranger { $0 }
       let result = try lab.edit("key", "renew", "--yes")
       #expect(
-        result.errors.contains("tres is not a member, and will get the new key and the file"),
+        result.errors.contains("corosync is stopped on tres; it gets the new key and file"),
         "\(result)")
       #expect(try files(of: "tres") == files(of: "uno"), "\(result)")
     }
 
     @Test func aStrangerAtTheNameOfANodeThatIsAwayGetsNoKey() throws {
       try makeStranger(Self.renamed)
-      let result = try edit("key", "renew", "--yes")
+      #expect(try edit("key", "renew", "--yes").status == 1)
+      let result = try edit("key", "renew", "--yes", "--force", "members")
       #expect(result.status == 0, "\(result)")
       #expect(result.errors.contains("has the file of another cluster, \"other\""), "\(result)")
       #expect(!result.errors.contains("sync --"), "\(result)")

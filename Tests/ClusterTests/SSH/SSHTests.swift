@@ -176,7 +176,9 @@ extension MovingClusterTests {
       unlink("\(folder)/bin/corosync-edit")
       try lab.stopDaemon("tres")
       try lab.waitForMembership()
-      let result = try lab.edit("set", "totem.token", "4300", "--yes", "--force", "members")
+      let result = try lab.leavingOut("tres") {
+        try lab.edit("set", "totem.token", "4300", "--yes", "--force", "members")
+      }
       let advice = try #require(
         result.errors.firstMatch(of: /run: corosync-edit (.*)/), "\(result)"
       ).1

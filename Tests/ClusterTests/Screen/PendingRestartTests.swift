@@ -49,9 +49,10 @@ import Testing
     defer { lab.takeDown() }
     try lab.require("corosync-edit qdevice setup 10.10.0.100 --yes")
     let highest = "corosync-edit qdevice set --tie-breaker highest"
-    try lab.require("\(highest) --yes", prints: "restart pending: ")
+    let later = "--force device-setting-pending --yes"
+    try lab.require("\(highest) \(later)", prints: "restart pending: ")
     try expectPending("corosync-qdevice", on: "uno and dos", in: lab)
-    try lab.require("corosync-edit qdevice set --tie-breaker lowest --yes", prints: "done: ")
+    try lab.require("corosync-edit qdevice set --tie-breaker lowest \(later)", prints: "done: ")
     try expectPending(nil, on: "", in: lab)
 
     for setting in ["--connect-timeout 5000", "--keep-active off"] {

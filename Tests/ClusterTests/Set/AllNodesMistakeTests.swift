@@ -124,8 +124,10 @@ extension JobTests {
       try lab.waitForMembership()
       let status = try edit("status").output
       #expect(status.contains(/tres +OFFLINE/), "\(status)")
-      _ = try edit("set", "totem.token", "5300", "--yes", status: 1)
-      let forced = try edit("set", "totem.token", "5300", "--yes", "--force", "members")
+      let forced = try lab.leavingOut("tres") {
+        _ = try edit("set", "totem.token", "5300", "--yes", status: 1)
+        return try edit("set", "totem.token", "5300", "--yes", "--force", "members")
+      }
       #expect(
         forced.errors.contains(
           "left to do for tres:\n  tres keeps the old file"), "\(forced)")

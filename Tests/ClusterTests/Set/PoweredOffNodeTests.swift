@@ -13,7 +13,7 @@ import Testing
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }
     try lab.powerOff("tres")
-    let task = try task(of: command, for: "tres", needsForce: command != "key renew", in: lab)
+    let task = try task(of: command, for: "tres", in: lab)
     #expect(task.contains(fate), "\(task)")
     try follow(task, for: "tres", in: lab, among: ClusterTests.nodes)
   }
@@ -102,11 +102,9 @@ import Testing
   }
 
   /// Makes a change, and returns the task that its refusal, its plans and its result agree on.
-  private func task(
-    of arguments: String, for node: String, needsForce: Bool = true, in lab: LabCluster
-  ) throws -> String {
-    let command = "corosync-edit \(arguments)\(needsForce ? " --force members" : "")"
-    let refusals = try (needsForce ? ["--dry-run", "--yes"] : []).map { option in
+  private func task(of arguments: String, for node: String, in lab: LabCluster) throws -> String {
+    let command = "corosync-edit \(arguments) --force members"
+    let refusals = try ["--dry-run", "--yes"].map { option in
       try lab.require("corosync-edit \(arguments) \(option)", status: 1, prints: "[members]")
     }
     let dryRun = try lab.require("\(command) --dry-run")
@@ -118,6 +116,7 @@ import Testing
     }
     let result = try lab.require("\(command) --yes", prints: "\(heading)\n  \(task)\n")
     #expect(result.contains("left to do for \(node):\n  \(task)\n"), "\(result)")
+    #expect(result.ranges(of: task).count == 2, "\(result)")
     return task
   }
 

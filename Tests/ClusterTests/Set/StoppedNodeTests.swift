@@ -45,7 +45,9 @@ import Testing
   }
 
   private func setToken(_ token: Int, _ options: String = "", in lab: LabCluster) throws {
-    try lab.require("corosync-edit set totem.token \(token) --force members --yes \(options)")
+    try lab.leavingOut("tres") {
+      try lab.require("corosync-edit set totem.token \(token) --force members --yes \(options)")
+    }
   }
 
   @Test func aNodeGetsTheFileOfTheMembersOnlyIfAllRunTheWantedSettings() throws {

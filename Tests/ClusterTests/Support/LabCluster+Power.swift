@@ -21,6 +21,15 @@ extension LabCluster {
     for service in services { _ = try run(["systemctl", "start", service], on: node) }
   }
 
+  /// Makes changes while ssh does not reach a stopped node, which therefore keeps its files.
+  @discardableResult
+  func leavingOut<Value>(_ node: String, _ body: () throws -> Value) throws -> Value {
+    try ssh("stop", node)
+    let value = try body()
+    try ssh("start", node)
+    return value
+  }
+
   /// The number of memberships that the corosync of a node has formed.
   func membershipCount(on node: String = "uno") throws -> Int {
     try log(of: node).count { $0.contains("A new membership") }

@@ -125,8 +125,8 @@ struct DeviceEndedByVotesTests {
     let algorithm = Self.found(Case().file, Case(device: [], algorithm: "lms").file)
     #expect(
       algorithm.map(\.advice) == [
-        "run \"corosync-edit qdevice remove\", then "
-          + "\"corosync-edit qdevice add HOST --algorithm lms\""
+        "run \"corosync-edit qdevice remove --with-service\", then "
+          + "\"corosync-edit qdevice setup q --algorithm lms\""
       ])
     let votes = try #require(Self.found(Case().file, Case(device: ["votes: 2"]).file).first)
     #expect(votes.advice.hasPrefix("keep 1 vote for the device and every node; or run"))

@@ -66,6 +66,18 @@ struct NextFailureHazardTests {
     }
   }
 
+  @Test(arguments: [
+    (["host: b"], true), (["host: a", "port: 5404"], true), (["host: a", "algorithm: lms"], true),
+    (["host: a", "tie_breaker: highest"], true), (["host: a", "connect_timeout: 5000"], false),
+    (["host: a", "port: 5403", "algorithm: ffsplit", "tie_breaker: lowest"], false),
+  ])
+  func `a device setting that all nodes share needs a restart`(net: [String], needsIt: Bool) {
+    let old = quorumFile(2, device: Self.ffsplit, net: ["host: a"])
+    let new = quorumFile(2, device: Self.ffsplit, net: net)
+    let remedies = hazards("device-setting-pending", from: old, to: new).map(\.remedy)
+    #expect(remedies == (needsIt ? [.deviceRestart] : []))
+  }
+
   @Test func `a tie breaker that no daemon has read can be taken back`() {
     var quorum = ClusterState.QuorumState(
       isQuorate: true, totalVotes: 4, expectedVotes: 4, quorum: 3, device: nil)

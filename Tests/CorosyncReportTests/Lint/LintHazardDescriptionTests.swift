@@ -125,6 +125,10 @@ struct LintHazardDescriptionTests {
       to: withDevice.replacing("model: net", with: "model: net\ntimeout: 6000"), at: "6000",
       withRestart),
     Change(
+      "device-setting-pending", from: withDevice,
+      to: withDevice.replacing("algorithm: ffsplit", with: "algorithm: ffsplit\nport: 5404"),
+      at: "5404", withRestart),
+    Change(
       "tie-breaker-pending", from: withTieBreaker,
       to: withTieBreaker.replacing("node: 4", with: "node: 3"), at: "node: 3", withRestart),
     Change(

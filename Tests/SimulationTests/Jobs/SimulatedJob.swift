@@ -11,14 +11,30 @@ struct SimulatedJob: Sendable {
   enum Kind: String, CaseIterable {
     case renewKey = "key renew"
     case addNode = "node add"
+    case addNodeBesideDevice = "node add beside a device"
+    case addSecondNode = "second node"
     case replaceNode = "node replace"
     case removeNode = "node remove"
     case create
     case setUpDevice = "qdevice setup"
     case restart
+
+    var addsNode: Bool { [.addNode, .addNodeBesideDevice, .addSecondNode].contains(self) }
   }
 
   private static let oldKey = [UInt8](repeating: 0xAA, count: 256)
+
+  private static let deviceSection = """
+      device {
+        model: net
+        votes: 1
+        net {
+          host: 10.0.0.254
+          algorithm: ffsplit
+        }
+      }
+
+    """
 
   let kind: Kind
   let count: Int
@@ -39,13 +55,15 @@ struct SimulatedJob: Sendable {
       switch kind {
       case .replaceNode, .removeNode: random.pick([3, 3, 4])
       case .renewKey: random.pick([1, 2, 3, 3, 4])
+      case .addNodeBesideDevice: 3
+      case .addSecondNode: 2
       default: random.pick([2, 3, 3, 4])
       }
     isVariant = random.chance(30)
     members =
       switch kind {
       case .create: 0..<0
-      case .addNode, .replaceNode, .removeNode: 0..<count - 1
+      case .addNode, .addNodeBesideDevice, .addSecondNode, .replaceNode, .removeNode: 0..<count - 1
       default: 0..<count
       }
   }
@@ -54,7 +72,8 @@ struct SimulatedJob: Sendable {
   var calls: Int {
     switch kind {
     case .renewKey: 1100 * count
-    case .addNode, .setUpDevice: 800 * count
+    case .addNode, .addNodeBesideDevice, .setUpDevice: 800 * count
+    case .addSecondNode: 1100 * count
     case .replaceNode: (isVariant ? 1100 : 250) * count
     case .create, .restart, .removeNode: 400 * count
     }
@@ -66,7 +85,7 @@ struct SimulatedJob: Sendable {
     get throws {
       switch kind {
       case .renewKey: return .renewKey
-      case .addNode:
+      case .addNode, .addNodeBesideDevice, .addSecondNode:
         let id = NodeID(rawValue: UInt32(count))
         return .addNode(AddNode(name: "node\(count)", id: id, addresses: [0: address]))
       case .replaceNode: return .replaceNode("node\(count)", addresses: [0: address])
@@ -85,7 +104,11 @@ struct SimulatedJob: Sendable {
 
   /// The file of the members before the job.
   var content: [UInt8] {
-    var text = Simulation.content(nodes: kind == .addNode ? count - 1 : count)
+    var text = Simulation.content(nodes: kind.addsNode ? count - 1 : count)
+    let provider = "provider: corosync_votequorum\n"
+    if kind == .addNodeBesideDevice { text.replace(provider, with: provider + Self.deviceSection) }
+    // A removal leaves `two_node` off with this setting, as it does without fencing.
+    if kind == .addSecondNode { text.replace(provider, with: provider + "  wait_for_all: 0\n") }
     if kind != .renewKey || !isVariant {
       text.replace("cipher: none", with: "cipher: aes256")
       text.replace("hash: none", with: "hash: sha256")
@@ -100,8 +123,15 @@ struct SimulatedJob: Sendable {
       if membersBefore.contains(node) {
         files.put(Node.key, Self.oldKey)
         if kind == .setUpDevice, isVariant { state.nodes[node].device.certificates = "another" }
+        if kind == .addNodeBesideDevice {
+          state.nodes[node].device = Device(
+            isRunning: true, isEnabled: true, certificates: "\(Device.authority) demo 1")
+        }
         state.startCorosync(node)
         continue
+      }
+      if kind == .addNodeBesideDevice, isVariant {
+        state.nodes[node].device.certificates = "another"
       }
       // A machine is bare, or as a package leaves it: with an example that may be running.
       state.nodes[node].isEnabled = state.random.chance(50)
@@ -160,12 +190,15 @@ struct SimulatedJob: Sendable {
       return own.key != Self.oldKey && has("aes256") && !has("keyfile") && !has("miss_count")
         ? nil : "the key is not renewed"
     case .addNode, .replaceNode: return has(address) ? nil : "the file lacks the node"
+    case .addSecondNode:
+      return has(address) && !has("two_node: 1") ? nil : "the pair is not settled"
     case .removeNode: return has("node\(count)") ? "the file has the node" : nil
     case .restart:
       if isVariant, !has("hold") { return "the file is the old one" }
       return nodes.allSatisfy { $0.corosync.start > 1 } ? nil : "a node was not restarted"
     case .create: return has("demo") ? nil : "the file is of another cluster"
-    case .setUpDevice:
+    case .setUpDevice, .addNodeBesideDevice:
+      if kind.addsNode, !has(address) { return "the file lacks the node" }
       let wanted = Device(isRunning: true, isEnabled: true, certificates: own.device.certificates)
       let isValid = wanted.certificates?.hasPrefix("\(Device.authority) demo") == true
       return has("device") && isValid && marks.allSatisfy { $0.device == wanted }

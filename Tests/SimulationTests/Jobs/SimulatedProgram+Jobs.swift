@@ -147,7 +147,9 @@ extension SimulatedProgram {
   func perform(_ task: DeviceTask) throws -> [UInt8] {
     let reads =
       switch task {
-      case .checkNode, .readCertificates, .readUnverified, .readVote, .readStatus: true
+      case .checkNode, .readCertificates, .readTrustedAuthority, .readUnverified, .readVote,
+        .readStatus:
+        true
       default: false
       }
     return try call("certutil", writes: !reads) { state in
@@ -189,6 +191,8 @@ extension Device {
       guard certificates == Self.authority else { throw NodeRefusal("no new certificates") }
       certificates = String(decoding: data, as: UTF8.self)
       return certificates ?? ""
+    case .readTrustedAuthority: return Self.authority
+    case .readPair: return certificates ?? ""
     case .checkNode: return isPortClosed ? "closed" : ""
     case .readUnverified: return isUnverified || former != nil ? "unverified" : ""
     case .restore: if isUnverified { (certificates, former, isUnverified) = (former, nil, false) }

@@ -38,7 +38,7 @@ options:
     description:
       - A mapping of key paths, such as C(totem.token), to values. Other keys are left alone.
       - YAML's C(on), C(off), C(yes) and C(no) are converted to the spelling that the key expects.
-      - A key with the value C(null) is removed, in a second change.
+      - A key with the value C(null) is removed, in the same change.
       - Set C(no_log) on the task if a value is secret.
     type: dict
   restart:
@@ -323,8 +323,9 @@ def main() -> None:
     if params["content"] is not None:
         program.change("apply", *options, "--owned", "-", text=params["content"])
     if given:
-        program.change("set", *options, "--booleans", "--", *given)
-    if removed:
+        unset = [f"--unset={path}" for path in removed]
+        program.change("set", *options, *unset, "--booleans", "--", *given)
+    elif removed:
         program.change("unset", *options, "--", *removed)
     if params["restart"] and not program.reports:
         program.change("restart", *common, "--if-needed")

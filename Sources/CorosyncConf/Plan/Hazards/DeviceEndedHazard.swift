@@ -55,17 +55,16 @@ enum DeviceEndedHazard: HazardRule {
       hazard(
         "corosync-qdevice exits on all nodes at the reload, and its votes are lost: with ffsplit, "
           + "\(voter.name) must have 1 vote, not \(voter.votes)",
-        advice: advice(for: otherAlgorithm), at: voter.range)
+        advice: advice(for: otherAlgorithm, in: subject.new), at: voter.range)
     }
   }
 
   /// Returns the advice on votes; `algorithm` replaces ffsplit, and is nil if that stays.
-  private static func advice(for algorithm: Sourced<String>?) -> String {
-    guard let algorithm else {
-      return "keep 1 vote for the device and every node; or run \"corosync-edit qdevice remove\", "
-        + "then \"corosync-edit qdevice add HOST --algorithm lms\""
-    }
-    return "run \"corosync-edit qdevice remove\", then "
-      + "\"\(command: "corosync-edit qdevice add HOST --algorithm \(algorithm.withoutSecret)")\""
+  private static func advice(for algorithm: Sourced<String>?, in file: Configuration) -> String {
+    let setup = (file.commandToSetUpDeviceAgain ?? "corosync-edit qdevice setup HOST")
+      .appending(["--algorithm", algorithm?.withoutSecret ?? "lms"])
+    let replacement = "run \"corosync-edit qdevice remove --with-service\", then \"\(setup)\""
+    if algorithm != nil { return replacement }
+    return "keep 1 vote for the device and every node; or \(replacement)"
   }
 }

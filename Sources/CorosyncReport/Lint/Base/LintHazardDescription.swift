@@ -104,6 +104,9 @@ package struct LintHazardDescription: Sendable {
       id: .deviceTimeoutLowered, section: "quorum.device",
       fix: "Make the change with \"corosync-edit apply FILE --restart\"."),
     LintHazardDescription(
+      id: .deviceSettingPending, section: "quorum.device.net",
+      fix: "Make the change with \"corosync-edit apply FILE --restart\"."),
+    LintHazardDescription(
       id: .tieBreakerPending, section: "quorum",
       fix: "Make the change with \"corosync-edit apply FILE --restart\"."),
     LintHazardDescription(id: .noNodeCanFail, section: "quorum", fix: namedSetting),

@@ -160,6 +160,8 @@ struct TemplateChange {
     case .linkPortChanged, .linkTransportChanged: linkPaths
     case .encryptionSwitchedOn, .encryptionSwitchedOff, .cipherSwitchedAlone, .hashWithoutCipher:
       cryptoPaths
+    case .deviceSettingPending:
+      ["host", "port", "algorithm", "tie_breaker"].map { "quorum.device.net.\($0)" }
     case .deviceTimeoutLowered: ["quorum.device.timeout"]
     case .consensusTooShort: ["totem.consensus"]
     default: []

@@ -14,6 +14,9 @@ struct CheckPolicy: Sendable {
   /// True if links that don't connect are only a warning.
   var acceptsDeadLinks = false
 
+  /// The nodes that are not members; those that get the new file need no override.
+  var stoppedNodes = StoppedNodes()
+
   /// The checks that don't refuse this change, for any reason.
   var forced: Set<CheckName> { forcedByCaller.union(waived) }
 
@@ -36,7 +39,9 @@ extension CheckPolicy {
 
   /// Returns the names with which a message forces these checks, and passes ``alreadyChecked`` on.
   func encodedNames(forcing checks: Set<CheckName>) -> Set<String> {
-    checks.rawValues.union(alreadyChecked.encodedNames)
+    // Only this node has asked the stopped nodes, so it alone judges their absence.
+    let judgedHere: Set<CheckName> = stoppedNodes.recipients.isEmpty ? [] : [.members]
+    return checks.union(judgedHere).rawValues.union(alreadyChecked.encodedNames)
   }
 
   /// Adds the ``encodedNames`` of a message or a record.

@@ -50,6 +50,9 @@ struct ChangePlan {
   /// The phases in their order; empty if there is nothing to do.
   var phases: [Phase] = []
 
+  /// True if a job starts corosync-qdevice after the phases.
+  var startsDevice = false
+
   /// What the checks have found so far.
   var checks = NodeChecks()
 

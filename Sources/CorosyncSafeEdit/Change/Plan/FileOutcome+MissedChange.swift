@@ -16,7 +16,7 @@ extension PreparedEdit {
     guard !delivery.isOfRenumbering, change.new.node(state.localNode) != nil else { return [] }
     let missed = MissedChange(
       from: change.old, to: change.new, in: state, isOfProxmox: live.document.isOfProxmox == true,
-      besides: supplied)
+      besides: supplied + stoppedNodes.recipients)
     return missed.map { [$0.tasks] } ?? []
   }
 }
@@ -61,12 +61,13 @@ extension FileOutcome {
 
 extension ReadsLocalNode {
   /// Returns the task for the nodes that are not members at the end of a change.
-  func tasksForAbsentNodes(afterChanging old: Configuration, to new: Configuration)
-    -> [ShownPlan.Tasks]
-  {
+  func tasksForAbsentNodes(
+    afterChanging old: Configuration, to new: Configuration, besides supplied: [String]
+  ) -> [ShownPlan.Tasks] {
     // Without an answer of corosync, no node is known to be absent.
     guard let state = try? clusterState() else { return [] }
-    let missed = MissedChange(from: old, to: new, in: state, isOfProxmox: store.isOfProxmox)
+    let missed = MissedChange(
+      from: old, to: new, in: state, isOfProxmox: store.isOfProxmox, besides: supplied)
     return missed.map { [$0.tasks] } ?? []
   }
 }

@@ -56,6 +56,7 @@ extension PreparedEdit {
       && steps.map(\.title) == shown.steps.map(\.title)
       && warningTexts.isSubset(of: shown.warningTexts)
       && presentation?.review == shown.presentation?.review
+      && stoppedNodes.recipients == shown.stoppedNodes.recipients
   }
 
   /// The warnings and overridden checks, without their places, which other changes of the file move.

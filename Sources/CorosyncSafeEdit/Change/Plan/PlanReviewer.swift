@@ -9,6 +9,7 @@ struct PlanReviewer: UsesEditContext {
 
     /// The warnings about the pmxcfs of the members, one clause each.
     let warningsOfMembers: [String]
+    let startsDevice: Bool
   }
 
   let context: EditContext
@@ -24,14 +25,17 @@ struct PlanReviewer: UsesEditContext {
   /// Throws if the meaning of a change refuses it, or if the members are in no state for new work.
   func review(_ plan: ChangePlan, in situation: Situation) throws(SafeEditError) -> Review {
     let warningOfAge = try checkAge(of: situation.request, in: plan)
-    var shown = try reviewMeaning(of: plan)
-    shown.warn([warningOfAge].compactMap(\.self))
-    return Review(shown: shown, warningsOfMembers: try checkMembers(for: plan))
+    var meaning = try reviewMeaning(of: plan)
+    meaning.shown.warn([warningOfAge].compactMap(\.self))
+    return Review(
+      shown: meaning.shown, warningsOfMembers: try checkMembers(for: plan),
+      startsDevice: meaning.startsDevice)
   }
 
   /// Returns a checked plan as the observer gets it; throws if a risk refuses it.
   func completing(_ checked: ChangePlan, _ review: Review) throws(SafeEditError) -> ChangePlan {
     var plan = checked.warning(try checkRisks(of: checked))
+    plan.startsDevice = review.startsDevice && plan.changesFile
     plan.completeEdit(with: presentation(of: plan, review), confirmWithin: perChange.confirmWithin)
     return plan
   }
@@ -64,17 +68,19 @@ struct PlanReviewer: UsesEditContext {
       isOfWholeFile: request.isOfWholeFile)
   }
 
-  private func reviewMeaning(of plan: ChangePlan) throws(SafeEditError) -> ShownPlan {
+  /// Returns the review of a change that it does not refuse, with its objections as warnings.
+  private func reviewMeaning(of plan: ChangePlan) throws(SafeEditError) -> ChangeReview {
     // The copy of another node's file only catches up with changes that the cluster has made.
     if case .copy = request.content {
       var shown = ShownPlan()
       shown.notes = notesOfCopy
-      return shown
+      return ChangeReview(shown: shown)
     }
-    guard plan.changesFile else { return ShownPlan() }
+    guard plan.changesFile else { return ChangeReview() }
     var change = ReviewedChange(plan.edit, besides: request.work, context)
     change.restartsCorosync = methods.contains(.restart)
     change.isRestoring = isRestoring
+    change.mayStartDevice = isLoaded && !isOfRenumbering
     // The nodes of a machine's first file are not added to a cluster, nor is the example's removed.
     let isFirstFile = plan.edit.isForNextStart && plan.edit.live.isExample
     let review = isFirstFile ? DeviceReview(change).review : ChangeReview(of: change)
@@ -83,7 +89,7 @@ struct PlanReviewer: UsesEditContext {
     }
     var shown = review.withoutRefusal
     if isLoaded, !isOfRenumbering { shown.afterwards += plan.edit.tasksForAbsentNodes }
-    return shown
+    return ChangeReview(shown: shown, startsDevice: review.startsDevice)
   }
 
   /// Throws if a file of unknown origin seems to be an older copy; returns a warning if it is accepted.

@@ -41,6 +41,9 @@ public struct PreparedEdit: Sendable {
 
   // MARK: What observing has found
 
+  /// The nodes that are not members, if they were asked.
+  var stoppedNodes = StoppedNodes()
+
   /// The edits on disk that the cluster has not loaded.
   package internal(set) var handEdits = HandEdits()
 
@@ -165,6 +168,9 @@ public struct PreparedEdit: Sendable {
   }
 
   private static let versionNotRaised: RuleID = "config-version-not-raised"
+
+  /// True if the change gives the cluster a quorum device.
+  package var addsDevice: Bool { live.quorum.device == nil && candidate.quorum.device != nil }
 
   /// The bytes to write.
   public var bytes: [UInt8] { candidate.document.bytes }

@@ -61,7 +61,8 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     return PreparedEdit(
       path: store.file.path.string, snapshot: snapshot, live: live, candidate: candidate,
       addedLine: addedLine, newFindings: new,
-      oldFindings: old, plan: plan, preflight: preflight, state: state, objections: objections)
+      oldFindings: old, plan: plan, preflight: preflight, state: state, objections: objections,
+      stoppedNodes: perChange.checks.stoppedNodes)
   }
 
   /// Returns the checks that the running cluster fails, even overridden ones; empty without one.
@@ -73,9 +74,14 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     let findings = Preflight.findings(
       live: live, candidate: candidate, in: state, needsQuorum: needsQuorum, host: hostOfDaemon)
     return findings.compactMap { finding in
-      guard finding.check == .version else { return finding }
+      switch finding.check {
+      case .members:
+        perChange.checks.stoppedNodes.amending(
+          finding, from: live, to: candidate, in: state, isOfProxmox: needsQuorum)
       // A change that is planned from the running file replaces the file that was not loaded.
-      return plansFromRunningFile ? nil : advisingToLoad(finding, live)
+      case .version: plansFromRunningFile ? nil : advisingToLoad(finding, live)
+      case .quorum, .links: finding
+      }
     }
   }
 
@@ -84,6 +90,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     var whole = check(last, over: edit.live, edit.snapshot, edit.state, addedLine: edit.addedLine)
     whole.delivery = edit.delivery
     whole.checks = edit.checks
+    whole.stoppedNodes = edit.stoppedNodes
     whole.pendingKeys = edit.pendingKeys
     return whole
   }
@@ -166,7 +173,8 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     // Without a daemon there is no reload.
     if cluster == nil { return hazardRules.ofStart.hazards(of: resolvingDeviceHost(in: subject)) }
     // A node that reboots reads the file that is on its disk, whether the others have loaded it or not.
-    return isWritten ? plan.hazards : plan.hazards.filter { $0.remedy != .restart }
+    if isWritten { return plan.hazards }
+    return plan.hazards.filter { $0.remedy != .restart && $0.id != .deviceSettingPending }
   }
 
   /// Lets the rules look names up without a daemon, if the change names another qnetd host.

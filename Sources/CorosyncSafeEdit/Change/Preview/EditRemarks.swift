@@ -13,7 +13,7 @@ struct EditRemarks {
     addReplacedEdits(to: &plan)
     addHazards(to: &plan)
     plan.notes += edit.live.notesOnTwoNodes(afterChangeTo: edit.candidate)
-    plan.notes += LinkPlanText(of: edit).notes + edit.checks.notes
+    plan.notes += LinkPlanText(of: edit).notes + edit.checks.notes + edit.stoppedNodes.notes()
     if edit.usesShortTimers {
       plan.notes.append(
         "short timers keep slow nodes in the cluster while the encryption changes; they are "

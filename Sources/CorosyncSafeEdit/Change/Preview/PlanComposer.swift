@@ -138,8 +138,7 @@ package struct PlanComposer: Sendable {
   }
 
   private func startOfDevice(after edit: PreparedEdit) -> [ShownPlan.Effect] {
-    let addsDevice = edit.live.quorum.device == nil && !edit.plan.deviceRestart.isEmpty
-    guard addsDevice else { return [] }
+    guard edit.addsDevice, !edit.plan.deviceRestart.isEmpty else { return [] }
     let names = list(edit.plan.deviceRestart.map { escaped($0.label) })
     return [ShownPlan.Effect("device", "votes once corosync-qdevice is running on \(names)")]
   }

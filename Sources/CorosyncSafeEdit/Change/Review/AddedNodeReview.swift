@@ -180,17 +180,19 @@ extension AddedNodeReview {
     Tasks(tasksForDevice + tasksInOtherTools()(name), " for \(escaped(name))")
   }
 
-  /// The steps after which a new node has as many votes as the others.
+  /// The steps that the quorum device still needs after a job has started a new node.
   private var tasksForDevice: [String] {
     guard let net = file.quorum.device?.net, let host = net.host?.value else { return [] }
-    let setup = "\(here: "corosync-edit qdevice setup \(host)")"
-    guard net.effectiveAlgorithm == "ffsplit", !file.nodes.count.isMultiple(of: 2) else {
-      return ["set up the quorum device for it, on this node: \(setup)"]
+    guard change.work.startsDevice else {
+      let setup: ShellCommand = "corosync-edit qdevice setup \(host)"
+      return ["set up the quorum device for it, on this node: \(here: setup)"]
     }
+    let hasBecomeOdd =
+      !file.nodes.count.isMultiple(of: 2) && file.nodes.count != change.old.nodes.count
+    guard net.effectiveAlgorithm == "ffsplit", hasBecomeOdd else { return [] }
     return [
-      "remove the quorum device, which \(file.nodes.count) nodes don't need, on this node: "
-        + "\(here: "corosync-edit qdevice remove --with-service")",
-      "  or, only if another node will follow, set it up for the new one: \(setup)",
+      "optionally, remove the quorum device, which \(file.nodes.count) nodes don't need, on this "
+        + "node: \(here: "corosync-edit qdevice remove --with-service")"
     ]
   }
 

@@ -12,9 +12,14 @@ struct ChangeReview {
   /// The warnings, the notes, and the tasks before and after the change.
   var shown = ShownPlan()
 
+  /// True if the command starts the quorum device that the change adds.
+  var startsDevice = false
+
   /// Returns this review with the results of another.
   func adding(_ other: ChangeReview) -> ChangeReview {
-    ChangeReview(objections: objections + other.objections, shown: shown.adding(other.shown))
+    ChangeReview(
+      objections: objections + other.objections, shown: shown.adding(other.shown),
+      startsDevice: startsDevice || other.startsDevice)
   }
 }
 
@@ -45,8 +50,15 @@ extension ChangeReview {
 
 extension ReadsLocalNode {
   /// Returns the tasks after a change that has begun earlier.
-  func tasks(afterChanging old: Configuration, to new: Configuration) -> [ShownPlan.Tasks] {
+  ///
+  /// `supplied` has the labels of the nodes that have got the new file although they are not members.
+  func tasks(
+    afterChanging old: Configuration, to new: Configuration, besides supplied: [String] = []
+  )
+    -> [ShownPlan.Tasks]
+  {
     let review = ChangeReview(of: ReviewedChange(from: old, to: new, on: localNode))
-    return review.shown.afterwards + tasksForAbsentNodes(afterChanging: old, to: new)
+    return review.shown.afterwards
+      + tasksForAbsentNodes(afterChanging: old, to: new, besides: supplied)
   }
 }

@@ -71,7 +71,9 @@ extension DevicePreflight {
   private static func wayToRemove(_ option: String, on machine: any MachineEnvironment) -> String {
     guard option == "auto_tie_breaker", let files = machine.workloadFiles(),
       SBDSettings(in: files)?.hasDisk == false
-    else { return "remove quorum.\(option) with a rolling restart of corosync (--restart)" }
+    else {
+      return "first remove it: \(here: "corosync-edit unset \("quorum.\(option)") --restart")"
+    }
     let forced = [RuleID.sbdNeedsTieBreaker, .tieBreakerPending].flatMap { ["--force", "\($0)"] }
     let commands = ShellCommand(inOrder: [
       "corosync-edit unset \("quorum.\(option)") \(forced)",

@@ -12,6 +12,12 @@ struct DeviceReadiness {
   /// Whether the node has a valid certificate for the cluster.
   private var hasCertificates: [String: Bool] = [:]
 
+  /// The nodes that can connect to corosync-qnetd; they are asked only before a start.
+  private var connected: Set<String> = []
+
+  /// The nodes on which corosync starts at boot.
+  private(set) var startingAtBoot: Set<String> = []
+
   var withPackage: Set<String> { Set(hasPackage.filter(\.value).keys) }
   var withCertificates: Set<String> { Set(hasCertificates.filter(\.value).keys) }
 
@@ -29,9 +35,19 @@ struct DeviceReadiness {
     let (machines, _) = reach.machines(
       at: change.new.nodes.map { reach.destination(of: $0) }, from: own,
       state: change.store.journal.directory.path)
-    let states = machines.states(Read(services: [.device]))
+    let states = machines.states(Read(services: [.device] + SystemService.startersOfCorosync))
     for case (let machine, .success(let state)) in zip(machines, states) {
       readiness.hasPackage[machine.label] = state[.device].isInstalled
+      if ServicesAtBoot.startCorosync({ state[$0] }) {
+        readiness.startingAtBoot.insert(machine.label)
+      }
+    }
+    if change.mayStartDevice, let net = change.new.quorum.device?.net, let host = net.host?.value {
+      let answers = machines.ask(DeviceTask.checkNode(server: host, port: net.portInEffect))
+      for case (let machine, .success(let findings)) in zip(machines, answers)
+      where findings.isEmpty {
+        readiness.connected.insert(machine.label)
+      }
     }
     guard let cluster = change.new.totem.clusterName?.value else { return readiness }
     let answers = machines.ask(DeviceTask.readCertificates(cluster: cluster))
@@ -56,6 +72,12 @@ struct DeviceReadiness {
       readiness.hasCertificates[label] = false
     }
     return readiness
+  }
+
+  /// True if a node is known to have all that its corosync-qdevice needs for a vote.
+  func canStart(_ device: QuorumDevice, on node: String) -> Bool {
+    let lacksCertificates = device.net.usesTLS && hasCertificates[node] != true
+    return hasPackage[node] == true && connected.contains(node) && !lacksCertificates
   }
 
   /// Returns the objections to what some nodes are known to lack for a device.

@@ -12,11 +12,7 @@ struct DeviceReview {
     var review = ChangeReview()
     switch (change.old.quorum.device, change.new.quorum.device) {
     case (nil, nil): break
-    case (nil, let device?):
-      let readiness = DeviceReadiness.ask(about: change)
-      review = reviewOfSetup(of: device, replacing: nil, readiness)
-      review.shown.prerequisites = prerequisites(of: device, readiness)
-      review.shown.afterwards = tasksToStart(device)
+    case (nil, let device?): review = reviewOfAddition(of: device)
     case (let old?, let new?):
       let beginsTLS = new.net.usesTLS && !old.net.usesTLS
       review = reviewOfSetup(of: new, replacing: old, beginsTLS ? .ask(about: change) : nil)
@@ -27,6 +23,62 @@ struct DeviceReview {
       if !change.work.stopsDevice { review.shown.afterwards = tasksToStop(old) }
     }
     return review
+  }
+}
+
+// MARK: The start of a new device
+
+extension DeviceReview {
+  private func reviewOfAddition(of device: QuorumDevice) -> ChangeReview {
+    let readiness = DeviceReadiness.ask(about: change)
+    var review = reviewOfSetup(of: device, replacing: nil, readiness)
+    let hasFaults = !review.objections.isEmpty || !review.shown.warnings.isEmpty
+    if change.mayStartDevice, change.files() != nil, !hasFaults {
+      guard let obstacle = obstacleToStart(of: device, readiness) else {
+        return ChangeReview(shown: planOfStart(readiness), startsDevice: true)
+      }
+      if let cost = costOfMissingVote { review.objections = [obstacle.risking(cost)] }
+    }
+    review.shown.prerequisites = prerequisites(of: device, readiness)
+    review.shown.afterwards = tasksToStart(device)
+    return review
+  }
+
+  /// Returns the reason why the command can't start the device on all nodes; nil if it can.
+  private func obstacleToStart(of device: QuorumDevice, _ readiness: DeviceReadiness) -> Objection?
+  {
+    func objection(_ reason: String, advice: String) -> Objection {
+      Objection(
+        forcedBy: DevicePreflight.CheckID.notStarted,
+        "the cluster needs the vote of the device, but corosync-qdevice can't be started: \(reason)",
+        advice: advice)
+    }
+    guard change.endsOnAllNodes, change.reach != nil, let state = change.state else {
+      return objection(
+        "the change is not final on all nodes when this command ends",
+        advice: "make it over ssh, without --here and --confirm-within")
+    }
+    let absent = change.new.nodes(awayFrom: state).map { escaped($0.label) }
+    guard absent.isEmpty else {
+      return objection(notMembers(absent), advice: "add the device once all nodes are members")
+    }
+    let unready = change.new.nodes.map(\.label).filter { !readiness.canStart(device, on: $0) }
+    if unready.isEmpty { return nil }
+    return objection(
+      "\(list(unready.map { escaped($0) })) can't be asked, or can't reach corosync-qnetd",
+      advice: "check ssh without a password, and TCP port \(device.net.portInEffect) of the host")
+  }
+
+  private func planOfStart(_ readiness: DeviceReadiness) -> ShownPlan {
+    let nodes = change.new.labels(of: change.new.nodeIDs)
+    var shown = ShownPlan()
+    shown.daemons = SystemService.device.effects(.start, on: nodes)
+    let enabled = nodes.filter(readiness.startingAtBoot.contains).map { escaped($0) }
+    if !enabled.isEmpty {
+      shown.changes = ["service: enable corosync-qdevice at boot on \(list(enabled))"]
+    }
+    shown.notes = ["if the device does not vote, it is removed from the file again"]
+    return shown
   }
 }
 

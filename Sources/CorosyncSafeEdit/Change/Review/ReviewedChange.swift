@@ -24,6 +24,12 @@ struct ReviewedChange: ReadsLocalNode {
   /// True if the command restarts corosync where that is needed.
   var restartsCorosync = false
 
+  /// True if the command starts a new quorum device where it can.
+  var mayStartDevice = false
+
+  /// True if the change is final on all nodes when its command ends.
+  var endsOnAllNodes = true
+
   /// True if the new file is one that the cluster has run before.
   var isRestoring = false
 
@@ -40,6 +46,7 @@ struct ReviewedChange: ReadsLocalNode {
     state = edit.state
     self.work = work
     reach = context.options.reach
+    endsOnAllNodes = !context.options.leavesOthers && context.perChange.confirmWithin == nil
     if context.perChange.role.isPreview { isLoaded = false }
   }
 }

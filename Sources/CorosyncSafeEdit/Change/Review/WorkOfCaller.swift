@@ -21,6 +21,9 @@ package struct WorkOfCaller: Sendable {
   /// The names of the nodes whose machines the caller sets up and starts.
   var startedNodes: [String] = []
 
+  /// True if the caller gives those nodes the quorum device.
+  var startsDevice = false
+
   /// True if the caller stops and disables the services of the removed nodes.
   var stopsRemovedNodes = false
 

@@ -13,7 +13,9 @@ extension CheckDescription {
     CheckDescription(
       "members",
       """
-      Every node that remains in the nodelist must be a member. A node that misses the change \
+      Every node that remains in the nodelist must be a member. A node whose corosync is stopped \
+      gets the final file over ssh instead; that passes the check, unless the change touches links, \
+      nodes or votes, or waits for "confirm". Any other node \
       keeps the old file, and the plan says how to bring it back. If a node was added meanwhile, \
       its corosync stalls all members. Otherwise it usually exits on seeing the new version. \
       \(ConfigVersionExit.risk). On Proxmox VE, the check also fails if a member or its pmxcfs \
@@ -182,6 +184,13 @@ extension CheckDescription {
       The new host or port of the quorum device accepts no TCP connection from this node. A running \
       corosync-qdevice keeps its old connection, so the vote may be lost only at the next reboot. \
       Check the address, corosync-qnetd and the firewalls.
+      """),
+    CheckDescription(
+      "device-not-started",
+      """
+      The cluster needs a new quorum device to survive the failure of a node, but the command \
+      can't start corosync-qdevice on all nodes: one is offline or can't be reached, or the change \
+      has --here or --confirm-within. If you override this, start the service yourself at once.
       """),
     CheckDescription(
       "device-name-taken",

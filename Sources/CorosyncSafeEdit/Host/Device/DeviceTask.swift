@@ -30,6 +30,10 @@ enum DeviceTask: Codable, Hashable, Sendable {
   case replaceSigned(cluster: String, certificate: Data)
   /// Take the signed certificate, and print it with its private key.
   case takeCertificate(Data)
+  /// On a node: print the authority that it trusts.
+  case readTrustedAuthority
+  /// Print the node's certificate with its private key.
+  case readPair
   /// Take a certificate with its private key.
   case takePair(Data)
   /// Print the paths that show an unfinished setup; nothing if the certificates are final.
@@ -157,6 +161,15 @@ enum DeviceTask: Codable, Hashable, Sendable {
       """
       reading corosync-qdevice-net-certutil -M
       cat "$d/qdevice-net-node.p12"
+      """
+    case .readTrustedAuthority: "certutil -L -d \"$d\" -n \"QNet CA\" -a"
+    case .readPair:
+      // pcs and pvecm don't leave the exported pair on all nodes.
+      """
+      p=$(mktemp "$d/pair.XXXXXX") || exit 1
+      trap 'rm -f "$p"' EXIT
+      quietly pk12util -d "$d" -k "$d/pwdfile.txt" -o "$p" -W "" -n "Cluster Cert"
+      cat "$p"
       """
     case .takePair:
       """

@@ -25,8 +25,8 @@ struct JobPlan {
 
   var rehearsal = Rehearsal.firstChange
 
-  /// The labels of the nodes that are no machines of the job, and get its files all the same.
-  var recipients: [String] = []
+  /// The nodes that are neither members nor machines of the job; nil until they are asked.
+  var stoppedNodes: StoppedNodes?
 
   /// True if the steps that can be undone were made by a program that left no record.
   var isPastReturn = false

@@ -48,16 +48,4 @@ extension JobContext {
       : runner.request(.operations([change]))
     _ = try refusing(UnattendedChange(context: context).write(request))
   }
-
-  /// Returns what becomes of the nodes that are not members, and get no files from a job.
-  func missedChange(of job: any Job, besides recipients: [String] = []) throws(StepFailure)
-    -> MissedChange?
-  {
-    guard let content = job.steps.flatMap(\.reloadedContents).last else { return nil }
-    let (live, state) = try cluster()
-    let editor = try editor()
-    return MissedChange(
-      from: live, to: editor.configuration(Array(content)), in: state,
-      isOfProxmox: editor.store.isOfProxmox, besides: machines.map(\.name) + recipients)
-  }
 }

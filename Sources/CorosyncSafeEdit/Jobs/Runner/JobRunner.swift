@@ -125,8 +125,7 @@ public struct JobRunner: Sendable {
         if !isPartOfChange { plan.shown.warn(try context.checkPmxcfs()) }
         plan.shown.warn(try context.checkNameLookups(of: plan.job))
         try context.rehearse(plan)
-        let missed = try context.missedChange(of: plan.job, besides: plan.recipients)
-        if let missed { plan.shown.afterwards.append(missed.tasks) }
+        try context.addAbsentNodes(to: &plan)
       }
       return PreparedJob(plan, for: job, try newRecord(of: plan, job.subject, context), context)
     } catch {

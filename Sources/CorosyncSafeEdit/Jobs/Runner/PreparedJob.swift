@@ -393,7 +393,10 @@ package struct PreparedJob: PreparedWork {
   private func closing(
     _ result: JobOutcome.Result, for failure: StepFailure? = nil, warnings: [Objection] = []
   ) -> JobOutcome {
-    let warnings = warnings + job.leftovers(context)
+    var warnings = warnings + job.leftovers(context)
+    if result != .closed {
+      warnings += context.supplyStoppedNodes(of: plan, isDone: result == .done)
+    }
     // The witnesses are the members, or all machines of a new cluster. The job is over once one of
     // them lacks the record; otherwise the next program would take it up again.
     var unclosed = context.answers(of: record.witnesses, to: CloseJobRecord(id: record.id))

@@ -9,11 +9,11 @@ struct DeviceCommand: ParsableCommand {
     discussion: """
       The device is corosync-qnetd on a host outside the cluster. corosync-qdevice casts its votes \
       on every node. "setup" does everything: it creates the certificates, changes the file, and \
-      starts the service on every node. "add", "set" and "remove" change only the section \
-      quorum.device, and print what you still have to do.
+      starts the service on every node. "add" does the same without creating certificates. "set" \
+      and "remove" change only the section quorum.device, and print what you still have to do.
 
         corosync-edit qdevice setup qnetd.example.org
-        corosync-edit qdevice set --tie-breaker highest
+        corosync-edit qdevice set --tie-breaker highest --restart
         corosync-edit qdevice show
         corosync-edit qdevice remove --with-service
       """,
@@ -26,10 +26,11 @@ struct DeviceCommand: ParsableCommand {
 
 struct DeviceAddCommand: ChangingCommand {
   static let configuration = CommandConfiguration(
-    commandName: "add", abstract: "Add a quorum device to corosync.conf only; see also \"setup\".",
+    commandName: "add",
+    abstract: "Add a quorum device without new certificates; see also \"setup\".",
     discussion: """
-      Follow this order: create the certificates on every node, run this command, and start \
-      corosync-qdevice on every node. The algorithm ffsplit is for an even number of nodes, and \
+      If every node has the package and the certificates, and reaches the host, corosync-qdevice \
+      is started. Otherwise only the file changes, and the plan lists what is left to do. The algorithm ffsplit is for an even number of nodes, and \
       gives the device one vote. With lms the device gets the votes of all nodes but one, so the \
       last node can continue alone. two_node is removed.
 
@@ -67,11 +68,12 @@ struct DeviceSetCommand: ChangingCommand {
       A new algorithm also changes the votes of the device. You can change from ffsplit only if \
       the device still has 1 vote afterwards, since corosync-qdevice would exit. With more votes, \
       remove the device and add it with the new algorithm. Most settings take effect only when \
-      corosync-qdevice is restarted. --restart does that, one node at a time where possible.
+      corosync-qdevice is restarted. --restart does that, one node at a time where possible; a \
+      new host, port, algorithm or tie breaker is refused without it.
 
         corosync-edit qdevice set --host 10.0.0.99 --restart
-        corosync-edit qdevice set --tie-breaker highest
-        corosync-edit qdevice set --algorithm ffsplit
+        corosync-edit qdevice set --tie-breaker highest --restart
+        corosync-edit qdevice set --algorithm ffsplit --restart
       """)
 
   @Option(help: "The address or name of the qnetd host.")

@@ -34,7 +34,7 @@ struct DeviceLab: Sendable {
     try cluster.run(try LabCluster.program + arguments, on: node)
   }
 
-  /// Adds the device with timers that fit the tests.
+  /// Adds the device with timers that fit the tests; without ssh, they have to start it.
   func add(_ algorithm: String, _ options: String...) throws -> CommandResult {
     try add(algorithm, options)
   }
@@ -43,7 +43,7 @@ struct DeviceLab: Sendable {
     try edit(
       [
         "qdevice", "add", Self.host, "--algorithm", algorithm, "--device-timeout", "2000",
-        "--sync-timeout", "2500", "--yes",
+        "--sync-timeout", "2500", "--force", "device-not-started", "--yes",
       ] + options)
   }
 

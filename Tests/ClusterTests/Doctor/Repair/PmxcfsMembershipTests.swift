@@ -73,11 +73,10 @@ struct PmxcfsMembershipTests {
   /// Starts corosync on dos, after it has missed a change, and just after pmxcfs has looked for it.
   private func rejoinDosWithOutdatedPmxcfs(in lab: LabCluster) throws {
     try lab.require("systemctl stop corosync", on: "dos")
-    try lab.require(
-      """
-      until corosync-quorumtool -s | grep -x 'Nodes: *2'; do sleep 0.2; done
-      corosync-edit set totem.token 1500 --yes --force members
-      """)
+    try lab.require("until corosync-quorumtool -s | grep -x 'Nodes: *2'; do sleep 0.2; done")
+    try lab.leavingOut("dos") {
+      try lab.require("corosync-edit set totem.token 1500 --yes --force members")
+    }
     let file = try CommandFile.text(lab.configuration(of: "uno"))
     try lab.require(
       """

@@ -1,10 +1,8 @@
-import CorosyncConf
-
 extension Configuration {
   /// The command that brings the quorum device back after its removal; nil if it has no host.
   ///
   /// The command keeps all settings but the algorithm and the votes, which depend on the nodes.
-  var commandToSetUpDeviceAgain: ShellCommand? {
+  package var commandToSetUpDeviceAgain: ShellCommand? {
     guard let device = quorum.device, let host = device.net.host else { return nil }
     let connectTimeout = projection["quorum.device.net.connect_timeout"]?.value.text
     let settings: KeyValuePairs<String, String?> = [

@@ -1,0 +1,130 @@
+import CorosyncConf
+import MemoryFiles
+import Synchronization
+import TestSupport
+import Testing
+
+@testable import CorosyncStore
+
+/// Changes beside a node whose corosync is stopped, and which ssh reaches.
+@Suite(.slowInDebugBuild) struct StoppedNodeTests {
+  private typealias Cluster = HalfDoneWorkTests.Cluster
+
+  /// The commands, with roughly the calls that they lead to.
+  private static let commands = [
+    ("set totem.join 70", 900), ("set totem.token 30000", 2500),
+    ("set totem.crypto_cipher aes128", 2000), ("key renew", 2500),
+  ]
+
+  private static let faults: [Fault?] = [
+    nil, .interruption, .refusingDaemon, .killedProgram, .killedProgram,
+  ]
+
+  @Test(arguments: SimulatedRuns.starts)
+  func `it joins at its next start, whatever becomes of a change`(from start: UInt64) {
+    guard SimulatedRuns.includes("stopped node") else { return }
+    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(40)) {
+      var random = SplitMix64(seed: seed)
+      let (command, calls) = random.pick(Self.commands)
+      let fault = random.pick(Self.faults)
+      Cluster.run(isOnPmxcfs: random.chance(30)) { cluster in
+        cluster.stopLastNode()
+        cluster.world.state.withLock { state in
+          state.random = SplitMix64(seed: seed)
+          if let fault { state.plan(1, within: calls, among: [fault]) }
+        }
+        let reply = cluster.type(command)
+        var story = "seed \(seed), \(fault?.rawValue ?? "no fault"): \(reply)"
+        #expect(fault != nil || reply.status == 0, "\(story)")
+        cluster.world.state.withLock { state in
+          state.faults = []
+          state.endFaults()
+        }
+        // Only these results are final; any other one leaves the work to the guards and the user.
+        let isFinal = [0, 1, 4].contains(reply.status) && !reply.output.contains("did not get")
+        if !isFinal {
+          cluster.pause(seconds: 300)
+          story += "\n\(cluster.type("recover"))"
+        }
+        #expect(cluster.lastNodeJoins(), "\(story)")
+      }
+    }
+  }
+
+  @Test(arguments: [
+    "set nodelist.node[name=node1].quorum_votes 2", "link add 1 --network 10.0.1.0/24",
+    "set totem.join 70 --confirm-within 5m",
+  ])
+  func `a change that can't be tried without it needs an override`(command: String) {
+    Cluster.run { cluster in
+      cluster.stopLastNode()
+      let reply = cluster.type(command)
+      #expect(reply.status == 1 && reply.output.contains("--force members"), "\(reply)")
+      #expect(cluster.content(on: 0) == cluster.file)
+    }
+  }
+
+  @Test func `it gets the file of an overridden change too`() {
+    Cluster.run(machines: 4) { cluster in
+      cluster.stopLastNode()
+      let reply = cluster.type("link add 1 --network 10.0.1.0/24 --force members")
+      #expect(reply.status == 0 && !reply.output.contains("keeps the old file"), "\(reply)")
+      #expect(cluster.lastNodeJoins())
+    }
+  }
+
+  @Test(arguments: ["set totem.join 70", "key renew"])
+  func `a file that the cluster never ran stays`(command: String) {
+    Cluster.run { cluster in
+      cluster.stopLastNode()
+      let edit = cluster.file.replacing("token: 3000", with: "token: 4000")
+      cluster.world.state.withLock { $0.nodes[2].files.put(Node.file, Array(edit.utf8)) }
+      let refusal = cluster.type(command)
+      #expect(refusal.status == 1 && refusal.output.contains("the cluster has run"), "\(refusal)")
+
+      let forced = cluster.type("\(command) --force members")
+      #expect(forced.status == 0, "\(forced)")
+      #expect((1...2).contains(forced.output.ranges(of: "keeps the old file").count), "\(forced)")
+      _ = cluster.type("recover")
+      #expect(cluster.content(on: 2) == edit)
+    }
+  }
+
+  @Test(arguments: ["set totem.join 70", "key renew"])
+  func `a node that ssh does not reach refuses the change`(command: String) {
+    Cluster.run { cluster in
+      cluster.stopLastNode()
+      cluster.world.state.withLock { $0.setSSH(2, works: false) }
+      let reply = cluster.type(command)
+      #expect(reply.status == 1 && reply.output.contains("--force members"), "\(reply)")
+      #expect(cluster.content(on: 0) == cluster.file)
+    }
+  }
+
+  @Test func `a node that would not start with the new file refuses the change`() {
+    Cluster.run { cluster in
+      cluster.stopLastNode()
+      cluster.world.state.withLock { $0.nodes[2].testModeRefusal = "parse error" }
+      let reply = cluster.type("set totem.join 70")
+      #expect(reply.status == 1 && reply.output.contains("parse error"), "\(reply)")
+    }
+  }
+}
+
+extension HalfDoneWorkTests.Cluster {
+  fileprivate func stopLastNode() {
+    world.state.withLock { $0.stopCorosync($0.nodes.count - 1, "for patching") }
+    pause()
+  }
+
+  fileprivate func lastNodeJoins() -> Bool {
+    world.state.withLock { $0.startCorosync($0.nodes.count - 1) }
+    pause(seconds: 90)
+    return world.state.withLock { state in
+      state.nodes.allSatisfy { node in
+        node.corosync.isRunning && node.corosync.members.count == state.nodes.count
+          && node.content == state.nodes[0].content
+      }
+    }
+  }
+}
