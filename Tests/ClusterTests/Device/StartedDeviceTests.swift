@@ -12,6 +12,7 @@ extension DeviceTests {
     /// Returns a pair with `two_node` and certificates, beside a blank third machine.
     private func cluster() throws -> LabCluster {
       let file = try LabCluster.configuration(["--nodes", "2"])
+        .replacing(DeviceLab.provider, with: DeviceLab.provider + "\n    two_node: 1")
       let lab = try LabCluster.withSSH(["--qnetd", "--nodes", "3", "--no-start"], file: file)
       for node in Self.pair + ["qnetd"] { try lab.startDaemon(node) }
       try lab.reinstall("tres")
@@ -74,13 +75,11 @@ extension DeviceTests {
       defer { lab.takeDown() }
       try lab.require(Self.add)
       let before = try lab.commonFile(of: Self.pair)
-      let missing =
-        #"case "$(uname -n) $*" in tres*show*qdevice*) echo LoadState=not-found; exit 0;; esac"#
-      try lab.beforeSystemctl(missing) {
-        try lab.require(Self.addNode, status: 1, prints: "[device-package-missing]")
-        #expect(try lab.commonFile(of: Self.pair) == before)
-        try lab.require("\(Self.addNode) --force device-package-missing", prints: "qdevice setup")
-      }
+      try lab.require(
+        "mkdir -p /run/units && echo LoadState=not-found >/run/units/corosync-qdevice", on: "tres")
+      try lab.require(Self.addNode, status: 1, prints: "[device-package-missing]")
+      #expect(try lab.commonFile(of: Self.pair) == before)
+      try lab.require("\(Self.addNode) --force device-package-missing", prints: "qdevice setup")
     }
   }
 }
