@@ -101,11 +101,53 @@ import Testing
     }
   }
 
-  @Test func `a node that would not start with the new file refuses the change`() {
+  @Test func `a node that is lost during the change gets the advice for a missed one`() {
+    Cluster.run { cluster in
+      cluster.stopLastNode()
+      let reply = cluster.type("key renew", atStep: 2) { $0.setSSH(2, works: false) }
+      #expect(reply.status == 0 && reply.output.contains("node3 keeps the old file"), "\(reply)")
+      let recovery = cluster.type("recover")
+      #expect(recovery.output.contains("node3: it did not get"), "\(recovery)")
+    }
+  }
+
+  @Test func `an edit of one member is not passed on`() {
+    Cluster.run { cluster in
+      cluster.stopLastNode()
+      cluster.world.state.withLock { $0.setSSH(2, works: false) }
+      _ = cluster.type("set totem.join 70 --force members")
+      let edit = cluster.content(on: 0).replacing("join: 70", with: "join: 99")
+      cluster.world.state.withLock { state in
+        state.setSSH(2, works: true)
+        state.nodes[0].files.put(Node.file, Array(edit.utf8))
+        state.stopCorosync(0, "to load the edit")
+        state.startCorosync(0)
+      }
+      cluster.pause()
+      _ = cluster.type("recover")
+      #expect(cluster.content(on: 2) == cluster.file)
+    }
+  }
+
+  @Test func `it gets a file that the members have only reloaded`() {
+    Cluster.run { cluster in
+      #expect(cluster.type("set totem.join 70").status == 0)
+      cluster.stopLastNode()
+      let edit = cluster.content(on: 0).replacing("config_version: 8", with: "config_version: 20")
+      cluster.world.state.withLock { state in
+        for node in state.nodes.prefix(2) { node.files.put(Node.file, Array(edit.utf8)) }
+      }
+      let reply = cluster.type("reload --force members")
+      #expect(reply.status == 0 && cluster.lastNodeJoins(), "\(reply)")
+    }
+  }
+
+  @Test(arguments: ["set totem.join 70", "key renew"])
+  func `a node that would not start with the new file refuses the change`(command: String) {
     Cluster.run { cluster in
       cluster.stopLastNode()
       cluster.world.state.withLock { $0.nodes[2].testModeRefusal = "parse error" }
-      let reply = cluster.type("set totem.join 70")
+      let reply = cluster.type(command)
       #expect(reply.status == 1 && reply.output.contains("parse error"), "\(reply)")
     }
   }

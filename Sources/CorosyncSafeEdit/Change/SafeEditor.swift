@@ -79,7 +79,9 @@ extension SafeEditor {
   ///   ``SafeEditError/declined(_:)`` if the observer does not confirm the reload.
   public func reload() throws(SafeEditError) -> ReloadOutcome? {
     context.awaitOwnPmxcfs()
-    return try ReloadWithoutChange(context: context).run(showingPlan: true)
+    var outcome = try ReloadWithoutChange(context: context).run(showingPlan: true)
+    if outcome?.reasons == [] { outcome?.suppliedNodes = context.supplyStoppedNodes() }
+    return outcome
   }
 }
 

@@ -54,7 +54,10 @@ package struct SuppliedNodes: Sendable {
   var labels: [String] = []
 
   /// The reasons why others have not, with the way to bring them back.
-  package var failures: [Objection] = []
+  var failures: [Objection] = []
+
+  /// The ``failures``, one clause each.
+  package var warnings: [String] { failures.map { "\($0); \($0.advice)" } }
 
   var includesKey = false
 

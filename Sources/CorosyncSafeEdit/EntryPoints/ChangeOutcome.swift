@@ -71,7 +71,7 @@ extension ChangeOutcome {
   /// Returns this outcome with the plan that has led to it, and the tasks that this leaves.
   func following(_ plan: ChangePlan) -> ChangeOutcome {
     var outcome = self
-    outcome.file = file?.adding(suppliedNodes.failures.map(\.description))
+    outcome.file = file?.adding(suppliedNodes.warnings)
     if plan.changesFile { outcome.plannedEdit = plan.edit }
     if isSuccess { outcome.tasksLeft = plan.edit.presentation?.review.afterwards ?? [] }
     return outcome

@@ -16,6 +16,8 @@ final class ChangeRestarter {
   /// The refused or failed restart that has ended the change before the file was written.
   private var failure: ChangeOutcome.Restart?
 
+  private var hasAnnouncedJob = false
+
   /// Throws if the options keep the change from being final on all nodes.
   static func requireFinalChange(in context: EditContext) throws(SafeEditError) {
     let options = context.options
@@ -126,13 +128,24 @@ final class ChangeRestarter {
 
   /// Restarts the nodes that need it, which they can tell only with the new file.
   func restartIfNeeded(after file: FileOutcome, asks: Bool) -> ChangeOutcome {
-    if !runner.options.isDryRun { runner.observer.report(.willRestart(after: file)) }
+    announceJob(after: file)
     return ChangeOutcome(file: file, restart: run(.restart(onlyIfNeeded: true), asks: asks))
   }
 
-  /// Starts the device that a change has added, as the plan of that change has announced.
-  func startDevice(addedBy edit: PreparedEdit) -> ChangeOutcome.Restart {
-    prepareAndRun(.startDevice(addedBy: edit))
+  /// Starts the device that a change has added; unless it `asks`, the plan of that has announced it.
+  func startDevice(addedTo former: Configuration, after file: FileOutcome?, asks: Bool)
+    -> ChangeOutcome.Restart
+  {
+    if let file { announceJob(after: file) }
+    let job = ClusterJob.startDevice(addedTo: former)
+    return asks ? run(job, asks: true) : prepareAndRun(job)
+  }
+
+  /// Lets the observer show the outcome of the file before the first job that follows it.
+  private func announceJob(after file: FileOutcome) {
+    if runner.options.isDryRun || hasAnnouncedJob { return }
+    hasAnnouncedJob = true
+    runner.observer.report(.willRestart(after: file))
   }
 
   /// Shows a job and runs it; `asks` is false if the user has agreed to it along with the change.

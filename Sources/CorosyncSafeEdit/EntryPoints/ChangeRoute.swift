@@ -95,29 +95,55 @@ struct ChangeRoute: UsesEditContext {
 
   /// Does what a plan has after the change of the file; returns the outcome of the whole plan.
   private func finish(_ plan: ChangePlan, after file: FileOutcome) -> ChangeOutcome {
-    let recipients = options.isDryRun ? [] : plan.edit.stoppedNodes.recipients
-    let supplied = StoppedNodeSupplier(context: context).supply(recipients)
+    let supplied = supplyStoppedNodes(after: plan)
     var outcome = ChangeOutcome(file: file)
-    if file.isSuccess, let restarter { outcome = restarter.run(plan, after: file) }
-    if outcome.isSuccess, plan.startsDevice, !options.isDryRun {
-      outcome.restart = startDevice(addedBy: plan.edit, after: outcome)
-    }
+    if file.isSuccess { outcome = runJobs(of: plan, after: file) }
     outcome.suppliedNodes = supplied
-    return outcome.following(plan)
+    outcome = outcome.following(plan)
+    // A command that is repeated after a kill has nothing left to write.
+    if !plan.changesFile, request.isOfWholeFile { finishDevice(in: &outcome) }
+    return outcome
   }
 
-  private func startDevice(addedBy edit: PreparedEdit, after outcome: ChangeOutcome)
-    -> ChangeOutcome.Restart
-  {
-    if outcome.restart == nil, let file = outcome.file {
-      observer.report(.willRestart(after: file))
+  private func supplyStoppedNodes(after plan: ChangePlan) -> SuppliedNodes {
+    if plan.phases.contains(.reload) { return context.supplyStoppedNodes() }
+    let recipients = options.isDryRun ? [] : plan.edit.stoppedNodes.recipients
+    return StoppedNodeSupplier(context: context).supply(recipients)
+  }
+
+  /// Starts a new device, and makes the restart; the outcome has the last job that had work.
+  private func runJobs(of plan: ChangePlan, after file: FileOutcome) -> ChangeOutcome {
+    guard let start = plan.deviceStart, !options.isDryRun else {
+      return restarter?.run(plan, after: file) ?? ChangeOutcome(file: file)
     }
-    if let restarter { return restarter.startDevice(addedBy: edit) }
-    do {
-      return try ChangeRestarter(context, request).startDevice(addedBy: edit)
-    } catch {
-      return .refused(error)
+    func startingDevice(after outcome: ChangeOutcome) -> ChangeOutcome {
+      var outcome = outcome
+      outcome.restart = DeviceStarter(context: context, request: request, restarter: restarter)
+        .start(addedTo: plan.edit.live, after: outcome.file, asks: false)
+      return outcome
     }
+    guard let restarter else { return startingDevice(after: ChangeOutcome(file: file)) }
+    if start == .afterRestart || plan.phases.contains(.stopAll) {
+      let restarted = restarter.run(plan, after: file)
+      return restarted.isSuccess ? startingDevice(after: restarted) : restarted
+    }
+    // The members may need the vote of the device while one of them restarts.
+    let started = startingDevice(after: ChangeOutcome(file: file))
+    guard started.isSuccess else { return started }
+    let restarted = restarter.run(plan, after: file)
+    if case .ran(let job) = restarted.restart, job.result == .unchanged { return started }
+    return restarted
+  }
+
+  /// Starts the device that an earlier run has added, or names what is left to do for it.
+  private func finishDevice(in outcome: inout ChangeOutcome) {
+    let starter = DeviceStarter(context: context, request: request, restarter: restarter)
+    guard outcome.isSuccess, let (former, review) = starter.unstartedDevice() else { return }
+    guard review.deviceStart != nil else {
+      outcome.tasksLeft += review.shown.afterwards
+      return
+    }
+    outcome.restart = starter.start(addedTo: former, after: outcome.file, asks: true)
   }
 
   // MARK: Unfinished work
@@ -141,7 +167,9 @@ struct ChangeRoute: UsesEditContext {
     if file.isSuccess, let restarter {
       outcome = restarter.restartIfNeeded(after: file, asks: true)
     }
-    if !options.isDryRun { outcome.suppliedNodes = context.supplyStoppedNodesAfterRecovery() }
+    outcome.suppliedNodes = context.supplyStoppedNodes()
+    outcome.file = outcome.file?.adding(outcome.suppliedNodes.warnings)
+    finishDevice(in: &outcome)
     outcome.tasksLeft = SafeEditor(context)
       .tasksLeft(afterFinishing: file, besides: outcome.suppliedNodes)
     return outcome

@@ -2,7 +2,7 @@ public import CorosyncStore
 
 /// The result of ``SafeEditor/recoverAll(_:)``; it is empty if nothing was unfinished.
 public struct RecoveryOutcome: Sendable {
-  /// The result of the unfinished job; nil if there was none.
+  /// The result of the unfinished job, or of the start of a new quorum device; nil if there was none.
   public internal(set) var job: JobOutcome?
 
   /// The result of the unfinished move of renumbered nodes; nil if there was none.
@@ -19,6 +19,9 @@ public struct RecoveryOutcome: Sendable {
 
   /// The stopped nodes that have got the members' file in the end.
   package internal(set) var suppliedNodes = SuppliedNodes()
+
+  /// The work that is left to the operator for a new quorum device.
+  package internal(set) var tasksLeft: [ShownPlan.Tasks] = []
 
   /// What a dry run has found in place of ``changes`` and ``series``.
   package internal(set) var preview: RecoveryPreview?

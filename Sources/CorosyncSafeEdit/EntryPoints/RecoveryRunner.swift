@@ -98,9 +98,26 @@ package struct RecoveryRunner {
       try caller.willBegin(.series(series))
       outcome.series = try editor.resume(series, direction)
     }
-    if direction != .stay {
-      outcome.suppliedNodes = editor.context.supplyStoppedNodesAfterRecovery()
-    }
+    if direction != .stay { outcome.suppliedNodes = editor.context.supplyStoppedNodes() }
+    if direction == .onward { try startDevice(with: editor, &outcome) }
     return outcome
+  }
+
+  /// Starts the quorum device of a change whose command has not lived to do that.
+  private func startDevice(with editor: SafeEditor, _ outcome: inout RecoveryOutcome)
+    throws(SafeEditError)
+  {
+    let starter = DeviceStarter(context: editor.context, request: editor.request(for: []))
+    guard let (former, review) = starter.unstartedDevice() else { return }
+    guard review.deviceStart != nil else {
+      outcome.tasksLeft = review.shown.afterwards
+      return
+    }
+    switch starter.start(addedTo: former, after: nil, asks: true) {
+    case .ran(let job): outcome.job = job
+    case .refused(let error): throw error
+    case .declined:
+      outcome.tasksLeft = editor.tasks(afterChanging: former, to: try editor.liveConfiguration())
+    }
   }
 }

@@ -100,6 +100,7 @@ extension SafeEditor {
     else { return false }
     return (try? liveConfiguration())?.quorum.device == nil
       || (try? jobFolder.record())?.kind == SetUpDeviceJob.name
+      || fileBeforeUnstartedDevice() != nil
   }
 
   /// True if a file that owns the cluster reaches a stopped node, which will start with it anyway.

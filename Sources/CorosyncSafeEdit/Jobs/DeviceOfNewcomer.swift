@@ -21,6 +21,8 @@ struct DeviceOfNewcomer: Codable {
 }
 
 extension DeviceOfNewcomer {
+  private static let risk = "without the vote, the new node can lose quorum when another one fails"
+
   /// Checks the new machine, whose state must include the services of the stack.
   ///
   /// Returns nil if the members run no device that it could share, or if it lacks the package and
@@ -33,9 +35,17 @@ extension DeviceOfNewcomer {
     let members = try context.states(of: context.members, services: [.device])
     guard members.contains(where: { $0.state[.device].isRunning }) else { return nil }
     let cluster = net.usesTLS ? file.totem.clusterName?.value ?? "" : nil
-    if let cluster, try context.holderOfCertificates(for: cluster) == nil { return nil }
-
     let hasVote = members.contains { $0.state.cluster?.state.hasDeviceVote == true }
+    if let cluster, try context.holderOfCertificates(for: cluster) == nil {
+      guard hasVote else { return nil }
+      let objection = Objection(
+        forcedBy: DevicePreflight.CheckID.certificates,
+        "no member has valid certificates for the quorum device, which the new node needs",
+        advice: "create new ones first: \(here: "corosync-edit qdevice setup \(host)")")
+      try context.refuse([objection.risking(risk)])
+      shown.warn([objection.headline])
+      return nil
+    }
     let objection = try objection(to: newcomer, reaching: host, net.portInEffect, hasVote, context)
     if let objection {
       try context.refuse([objection])
@@ -55,7 +65,6 @@ extension DeviceOfNewcomer {
     _ context: JobContext
   ) throws(StepFailure) -> Objection? {
     let (machine, state) = newcomer
-    let risk = "without the vote, it can lose quorum when another node fails"
     guard state[.device].isInstalled else {
       return Objection(
         forcedBy: DevicePreflight.CheckID.package,

@@ -242,7 +242,8 @@ extension JoinClusterJob {
           + "other loses quorum; to add a third vote: \(here: "corosync-edit qdevice setup HOST")")
     }
     job.planPacemaker(on: states, like: members, &shown)
-    shown.notes += states.compactMap { boot?.note(for: $0) }
+    let enablesDevice = job.device?.startsAtBoot == true
+    shown.notes += states.compactMap { boot?.note(for: $0, enablesDevice: enablesDevice) }
     let enablesPacemaker = boot?.services.contains(.pacemaker) == true
     try context.requireSBD(
       on: enablesPacemaker ? context.outsiders : job.pacemakerMachines(context))

@@ -62,10 +62,7 @@ struct JoinClusterJob: Job {
   // These can't be undone: once Pacemaker runs on a machine, it may have resources there.
   var finalSteps: [any JobStep] {
     var steps = device?.finalSteps ?? []
-    if let finalContent {
-      steps.append(
-        ChangeFile(title: "turn two_node off", contents: contents.suffix(1) + [finalContent]))
-    }
+    if let finalContent { steps.append(TurnTwoNodeOff(job: self, result: finalContent)) }
     guard let pacemakers, !pacemakers.isEmpty else {
       return steps + stepsToEnable(.pacemaker, byDefault: false)
     }
@@ -333,6 +330,30 @@ private struct StartCorosync: JobStep {
   /// A machine stops corosync before it restores its files.
   func undo(_ context: JobContext) throws(StepFailure) {
     try context.perform(RestoreFiles(), on: context.outsiders)
+  }
+}
+
+/// The step that ends the `two_node` with which the first node has waited for the second one.
+private struct TurnTwoNodeOff: JobStepWithoutUndo {
+  let job: JoinClusterJob
+  let result: Data
+  let title = "turn two_node off"
+
+  private var change: ChangeFile {
+    ChangeFile(title: title, contents: job.contents.suffix(1) + [result])
+  }
+
+  var reloadedContents: [Data] { change.reloadedContents }
+
+  func isDone(_ context: JobContext) throws(StepFailure) -> Bool {
+    guard try change.isDone(context) else { return false }
+    return try StartCorosync(job: job).isDone(context)
+  }
+
+  func run(_ context: JobContext) throws(StepFailure) {
+    // The new node may have stopped since it has joined, and the first one now needs its vote.
+    try StartCorosync(job: job).run(context)
+    try change.run(context)
   }
 }
 

@@ -10,11 +10,14 @@ extension ServicesAtBoot {
   }
 
   /// Returns the line of the plan about the next boot; nil if only corosync is enabled.
-  func note(for newcomer: ParticipantState) -> String? {
+  ///
+  /// `enablesDevice` is true if the job enables corosync-qdevice there, whose unit starts corosync.
+  func note(for newcomer: ParticipantState, enablesDevice: Bool) -> String? {
     let name = escaped(newcomer.machine.name)
     if services.contains(.pacemaker) { return "Pacemaker will be enabled at boot on \(name)" }
     guard services.isEmpty else { return nil }
-    let own = Self.candidates.filter { newcomer.state[$0].isEnabled }.map(\.name)
+    var own = Self.candidates.filter { newcomer.state[$0].isEnabled }.map(\.name)
+    if enablesDevice { own.append(SystemService.device.name) }
     if own.isEmpty { return "no member starts corosync at boot, so \(name) won't either" }
     return "no member starts corosync at boot, but \(name) will; to prevent that, run there: "
       + "\(newcomer.state.line("systemctl disable \(own)"))"

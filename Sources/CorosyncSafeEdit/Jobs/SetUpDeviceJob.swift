@@ -106,7 +106,7 @@ struct SetUpDeviceJob: Job {
   func summaryOfUndoing(_ context: JobContext) -> String? {
     guard onlyStarts == true else { return nil }
     if let live = try? context.cluster().live, live.quorum.device == nil {
-      return "the device did not vote, and is removed from the file again"
+      return "the device did not vote, and is removed from the file again; any other change stays"
     }
     return "the file has the device, but it does not vote; to set it up: "
       + "\(here: "corosync-edit qdevice setup \(host)")"

@@ -33,7 +33,8 @@ struct ChangeOutcomePrinter: Sendable {
 
   /// Prints an outcome, in JSON as one value; throws the exit code unless it is a success.
   func show(_ outcome: ChangeOutcome) throws {
-    defer { screen.show(outcome.suppliedNodes) }
+    // The text of the file has the warnings, unless it was printed before a restart.
+    defer { screen.show(outcome.suppliedNodes, withWarnings: outcome.restart != nil) }
     if let file = outcome.file {
       if let path = options.output, case .single(let change) = file {
         return try write(change, to: path)
@@ -145,9 +146,9 @@ struct ChangeOutcomePrinter: Sendable {
 
 extension PlanScreen {
   /// Prints which stopped nodes have got the members' file, and what the others need.
-  func show(_ supplied: SuppliedNodes) {
+  func show(_ supplied: SuppliedNodes, withWarnings: Bool = true) {
     if let summary = supplied.summary, console.format == .text { console.output(summary) }
-    console.note(supplied.failures.map { hintLine("for \(escaped($0.node)): \($0.advice)") })
+    if withWarnings { warn(supplied.warnings) }
   }
 }
 

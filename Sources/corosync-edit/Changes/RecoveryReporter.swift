@@ -123,7 +123,13 @@ struct RecoveryReporter: RecoveryCaller {
       defer { target.screen.show(outcome.suppliedNodes) }
       try showChanges(outcome, target, editor)
     }
-    if !options.isDryRun, let finished = outcome.move ?? outcome.series.map(FileOutcome.series) {
+    if let start = outcome.job {
+      JobPrinter(path: target.path, screen: target.screen).showText(start)
+      try start.exitStatus.throwUnlessDone()
+    }
+    let finished = outcome.move ?? outcome.series.map(FileOutcome.series)
+    if finished == nil { console.note(leftToDo: outcome.tasksLeft) }
+    if !options.isDryRun, let finished {
       console.note(
         leftToDo: editor.tasksLeft(afterFinishing: finished, besides: outcome.suppliedNodes))
     }
@@ -174,6 +180,7 @@ struct RecoveryReporter: RecoveryCaller {
   {
     let json: JSONObject = [
       "changes": outcome.changes, "series": outcome.series, "keptCopies": keptCopies,
+      "job": outcome.job,
     ]
     try target.screen.printIfJSON(json)
     let failures = outcome.failedChanges(going: direction)

@@ -9,7 +9,7 @@ struct ReloadCommand: CommandWithOutputOptions {
     abstract: "Reload the file on all nodes, and verify that they run it.",
     discussion: """
       Use this for files that were written without a reload. All nodes that ssh reaches must have the \
-      same file. The command writes nothing, so it undoes nothing if the reload fails.
+      same file. The command writes no file of a member, so it undoes nothing if the reload fails.
 
         corosync-edit reload
       """)
@@ -45,14 +45,15 @@ struct ReloadCommand: CommandWithOutputOptions {
     let reasons = outcome.reasons
     let version = outcome.configuration.totem.configVersion?.value
     let pending = PendingRestartText(keys: outcome.pendingKeys.all)
-    target.screen.warn(outcome.warnings)
+    let warnings = outcome.warnings + outcome.suppliedNodes.warnings
+    target.screen.warn(warnings)
     let members = outcome.state?.members.map { MemberJSON($0, in: outcome.configuration) }
     let json: JSONObject = [
       "result": reasons.isEmpty ? "verified" : "uncertain", "file": target.path,
-      "configVersion": version, "reasons": reasons, "warnings": outcome.warnings,
+      "configVersion": version, "reasons": reasons, "warnings": warnings,
       "members": members ?? [],
     ]
-    try target.screen.printIfJSON(json, warnings: outcome.warnings)
+    try target.screen.printIfJSON(json, warnings: warnings)
     guard reasons.isEmpty else {
       console.complain(reasons.map { "error: \($0)" })
       console.complain("to find the cause: \(here: "corosync-edit doctor")")
@@ -61,6 +62,7 @@ struct ReloadCommand: CommandWithOutputOptions {
     if console.format == .text {
       let members = counted(outcome.state?.joined.count ?? 0, "member runs", "members run")
       console.output("\(pending.state): \(members) config_version \(version ?? 0)")
+      target.screen.show(outcome.suppliedNodes, withWarnings: false)
       console.note(pending.advice)
     }
   }

@@ -1,3 +1,4 @@
+import Glibc
 import TestSupport
 import Testing
 
@@ -28,6 +29,41 @@ extension DeviceTests {
       #expect(!plan.contains("to do") && plan.contains(/corosync-qdevice +starts/), "\(plan)")
       try lab.require("corosync-edit apply /run/new.conf --owned --yes", prints: "is voting")
       for node in Self.pair { try lab.require(Self.hasVote, on: node) }
+    }
+
+    @Test(arguments: ["recover", "apply /run/new.conf --owned --yes"])
+    func aDeviceThatAKilledCommandHasAddedIsStarted(by command: String) throws {
+      let lab = try cluster()
+      defer { lab.takeDown() }
+      try lab.require("\(Self.add) --output /run/new.conf")
+      let words = ["apply", "/run/new.conf", "--owned", "--yes"]
+      let program = try lab.start(LabCluster.program + words, on: "uno")
+      try lab.require(
+        "until grep -q 'device {' /etc/corosync/corosync.conf; do sleep 0.01; done", on: "dos")
+      try lab.require("until corosync-cmapctl quorum.device.model | grep net; do sleep 0.01; done")
+      kill(program.id, SIGKILL)
+      _ = try program.wait()
+      try lab.require("corosync-edit \(command)")
+      for node in Self.pair { try lab.require(Self.hasVote, on: node) }
+    }
+
+    @Test func theDeviceVotesBeforeANodeRestarts() throws {
+      let lab = try cluster()
+      defer { lab.takeDown() }
+      try lab.require("\(Self.add) --output /run/new.conf")
+      try lab.require("sed -i '/^totem/a netmtu: 1400' /run/new.conf")
+      let output = try lab.require("corosync-edit apply /run/new.conf --restart --yes")
+      let (_, afterVote) = try #require(output.firstMatch(of: /(?s)until it votes(.*)/)).output
+      #expect(afterVote.contains("restart corosync on"), "\(output)")
+      for node in Self.pair { try lab.require(Self.hasVote, on: node) }
+    }
+
+    @Test func aNewNodeIsRefusedIfNoMemberHasCertificatesToShare() throws {
+      let lab = try cluster()
+      defer { lab.takeDown() }
+      try lab.require(Self.add)
+      for node in Self.pair { try lab.require("rm -r /etc/corosync/qdevice/net/nssdb", on: node) }
+      try lab.require(Self.addNode, status: 1, prints: "[device-certificates]")
     }
 
     @Test func aDeviceThatCannotBeStartedIsRefused() throws {

@@ -25,8 +25,6 @@ struct StoppedNodeSupplier: UsesEditContext {
       do throws(Objection) {
         let machine = try machine.get()
         try check(machine, for: wanted, over: live)
-        // corosync can't test a file whose key has yet to arrive.
-        if replacedKeys == nil { try machine.ask(CheckFile(file: Data(wanted.document.bytes))) }
         nodes.recipients.append(label)
       } catch {
         nodes.obstacles.append(error.on(label))
@@ -49,11 +47,16 @@ struct StoppedNodeSupplier: UsesEditContext {
       return result
     }
     let nodes = live.nodes(awayFrom: state).filter { labels?.contains($0.label) ?? true }
+    lazy var missed = MissedChange.reminders(running: live, in: state, store)
     for (label, machine) in connect(to: nodes) {
       do throws(Objection) {
         if try give(live, to: machine.get()) { result.labels.append(label) }
       } catch {
-        let advice = "to bring it back, run: \(here: "corosync-edit doctor --fix")"
+        let task = missed.first { $0.labels.contains(label) }
+          .map { "\($0.consequence); \($0.instruction)" }
+        // Without a plan, nothing was promised to a node that may well have the file.
+        if task == nil, labels == nil, replacedKeys == nil { continue }
+        let advice = task ?? "to bring it back, run: \(here: "corosync-edit doctor --fix")"
         result.failures.append(failure(of: label, error.message, advice))
       }
     }
@@ -82,7 +85,6 @@ struct StoppedNodeSupplier: UsesEditContext {
     if replacedKeys != nil, let path = file.keyPath {
       try machine.ask(PutKey(key: Data(try key(at: path)), path: path))
     }
-    try machine.ask(CheckFile(file: Data(file.document.bytes)))
     try machine.ask(PutFiles(file.document.bytes, by: store.journal.process.command))
     return true
   }
@@ -121,6 +123,9 @@ struct StoppedNodeSupplier: UsesEditContext {
     try require(
       wanted.totem.clusterName?.value == live.totem.clusterName?.value,
       else: "the cluster gets another name")
+    // corosync can't test a file whose key has yet to arrive.
+    let awaitsKey = wanted.keyPath.map { state.keys[$0] == nil } ?? false
+    if !awaitsKey { try machine.ask(CheckFile(file: Data(wanted.document.bytes))) }
   }
 
   private func hasUsableKey(_ machine: MachineState, for file: Configuration) -> Bool {
@@ -136,6 +141,7 @@ struct StoppedNodeSupplier: UsesEditContext {
     // A journal that can't be read is no evidence.
     return ((try? store.entries()) ?? []).contains { entry in
       (try? store.journal.oldBytes(of: entry.id)) == bytes
+        || entry.stage == .verified && (try? store.journal.content(.new, of: entry)) == bytes
     }
   }
 
@@ -167,18 +173,28 @@ extension EditContext {
     return with(options: options).adjusting { $0.checks.stoppedNodes = nodes }
   }
 
-  /// Gives the file to the stopped nodes that a killed command has left without it.
-  func supplyStoppedNodesAfterRecovery() -> SuppliedNodes {
-    guard let state = try? clusterState(), state.quorum?.isQuorate != false,
-      let live = try? liveConfiguration(), !live.nodes(awayFrom: state).isEmpty,
-      (try? SafeEditor(self).unloadedEdits(asksAll: false))?.isEmpty == true
-    else { return SuppliedNodes() }
+  /// Gives the file to the stopped nodes that no plan has named, as after a killed command.
+  func supplyStoppedNodes() -> SuppliedNodes {
     var options = options
     options.reach?.isInteractive = false
-    var result = StoppedNodeSupplier(context: with(options: options)).supply()
-    // Nothing was promised to these nodes; `status` and `doctor` say what they need.
-    result.failures = []
-    return result
+    let context = with(options: options)
+    // The file must be that of a quorate cluster, and not an edit that only this node has.
+    guard !options.isDryRun, !options.leavesOthers, let state = try? clusterState(),
+      state.quorum?.isQuorate != false, let live = try? liveConfiguration(),
+      !live.nodes(awayFrom: state).isEmpty, context.isOnAllMembers(live, in: state),
+      (try? SafeEditor(context).unloadedEdits(asksAll: false))?.isEmpty == true
+    else { return SuppliedNodes() }
+    return StoppedNodeSupplier(context: context).supply()
+  }
+
+  private func isOnAllMembers(_ file: Configuration, in state: ClusterState) -> Bool {
+    if state.joined.count == 1 { return true }
+    guard let (group, missing) = try? members.connect(in: state), missing.isEmpty else {
+      return false
+    }
+    return group.readFiles(within: localNode.timeLimit).allSatisfy { _, answer in
+      answer.reply?.file.elementsEqual(file.document.bytes) == true
+    }
   }
 }
 

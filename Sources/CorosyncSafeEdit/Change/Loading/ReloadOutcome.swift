@@ -16,6 +16,9 @@ public struct ReloadOutcome: Sendable {
 
   /// The keys that the daemons will use only after a restart.
   package let pendingKeys: PendingKeys
+
+  /// The stopped nodes that have got the file afterwards.
+  package internal(set) var suppliedNodes = SuppliedNodes()
 }
 
 extension ReloadOutcome {

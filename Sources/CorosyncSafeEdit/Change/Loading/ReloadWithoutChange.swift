@@ -53,8 +53,12 @@ struct ReloadWithoutChange: UsesEditContext {
   func reviewed(_ edit: PreparedEdit) -> PreparedEdit {
     var edit = edit
     let change = ReviewedChange(edit, besides: WorkOfCaller(), context)
+    var review = ChangeReview(of: change).withoutRefusal
+    if options.reach != nil, edit.preflight.contains(where: { $0.check == .members }) {
+      review.notes.append("a node whose corosync is stopped gets the file afterwards, if it can")
+    }
     edit.presentation = PreparedEdit.Presentation(
-      review: ChangeReview(of: change).withoutRefusal,
+      review: review,
       workloads: localNode.setup.machine?.workloads())
     return edit
   }

@@ -50,8 +50,8 @@ struct ChangePlan {
   /// The phases in their order; empty if there is nothing to do.
   var phases: [Phase] = []
 
-  /// True if a job starts corosync-qdevice after the phases.
-  var startsDevice = false
+  /// Nil unless a job starts corosync-qdevice once the file has the device.
+  var deviceStart: ChangeReview.DeviceStart?
 
   /// What the checks have found so far.
   var checks = NodeChecks()

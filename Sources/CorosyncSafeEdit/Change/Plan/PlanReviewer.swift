@@ -9,7 +9,7 @@ struct PlanReviewer: UsesEditContext {
 
     /// The warnings about the pmxcfs of the members, one clause each.
     let warningsOfMembers: [String]
-    let startsDevice: Bool
+    let deviceStart: ChangeReview.DeviceStart?
   }
 
   let context: EditContext
@@ -29,13 +29,13 @@ struct PlanReviewer: UsesEditContext {
     meaning.shown.warn([warningOfAge].compactMap(\.self))
     return Review(
       shown: meaning.shown, warningsOfMembers: try checkMembers(for: plan),
-      startsDevice: meaning.startsDevice)
+      deviceStart: meaning.deviceStart)
   }
 
   /// Returns a checked plan as the observer gets it; throws if a risk refuses it.
   func completing(_ checked: ChangePlan, _ review: Review) throws(SafeEditError) -> ChangePlan {
     var plan = checked.warning(try checkRisks(of: checked))
-    plan.startsDevice = review.startsDevice && plan.changesFile
+    if plan.changesFile { plan.deviceStart = review.deviceStart }
     plan.completeEdit(with: presentation(of: plan, review), confirmWithin: perChange.confirmWithin)
     return plan
   }
@@ -89,7 +89,7 @@ struct PlanReviewer: UsesEditContext {
     }
     var shown = review.withoutRefusal
     if isLoaded, !isOfRenumbering { shown.afterwards += plan.edit.tasksForAbsentNodes }
-    return ChangeReview(shown: shown, startsDevice: review.startsDevice)
+    return ChangeReview(shown: shown, deviceStart: review.deviceStart)
   }
 
   /// Throws if a file of unknown origin seems to be an older copy; returns a warning if it is accepted.

@@ -6,20 +6,27 @@ import CorosyncStore
 /// This follows from the two files and from this machine, so it is the same whichever command or
 /// program has made the new file. Only what differs is judged: an old fault blocks no other change.
 struct ChangeReview {
+  /// The time at which a new quorum device is started.
+  enum DeviceStart {
+    case atOnce
+    /// corosync runs with an option that excludes a device.
+    case afterRestart
+  }
+
   /// The problems that refuse the change, unless they are overridden.
   var objections: [Objection] = []
 
   /// The warnings, the notes, and the tasks before and after the change.
   var shown = ShownPlan()
 
-  /// True if the command starts the quorum device that the change adds.
-  var startsDevice = false
+  /// Nil unless the command starts the quorum device that the change adds.
+  var deviceStart: DeviceStart?
 
   /// Returns this review with the results of another.
   func adding(_ other: ChangeReview) -> ChangeReview {
     ChangeReview(
       objections: objections + other.objections, shown: shown.adding(other.shown),
-      startsDevice: startsDevice || other.startsDevice)
+      deviceStart: deviceStart ?? other.deviceStart)
   }
 }
 

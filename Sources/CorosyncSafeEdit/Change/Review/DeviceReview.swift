@@ -35,13 +35,22 @@ extension DeviceReview {
     let hasFaults = !review.objections.isEmpty || !review.shown.warnings.isEmpty
     if change.mayStartDevice, change.files() != nil, !hasFaults {
       guard let obstacle = obstacleToStart(of: device, readiness) else {
-        return ChangeReview(shown: planOfStart(readiness), startsDevice: true)
+        let start: ChangeReview.DeviceStart = runsOptionAgainstDevice ? .afterRestart : .atOnce
+        return ChangeReview(shown: planOfStart(readiness), deviceStart: start)
       }
       if let cost = costOfMissingVote { review.objections = [obstacle.risking(cost)] }
     }
     review.shown.prerequisites = prerequisites(of: device, readiness)
     review.shown.afterwards = tasksToStart(device)
     return review
+  }
+
+  /// True if only the restart of this command lets corosync accept a device.
+  private var runsOptionAgainstDevice: Bool {
+    guard change.restartsCorosync else { return false }
+    let faults = try? DevicePreflight.objections(
+      to: DeviceSettings(), addedTo: change.cluster, on: change.localMachine)
+    return faults?.contains(where: isCuredByRestart) ?? true
   }
 
   /// Returns the reason why the command can't start the device on all nodes; nil if it can.

@@ -40,7 +40,7 @@ enum BuildCheck: MachineCheck {
   ) {
     if let member = machine.target?.working?.machines.first {
       cause.cure = .catchUpWithUpgrade(
-        task, on: member.place, isOfProxmox: member.state.isOfProxmox,
+        task, on: member.place,
         hasPacemaker: member.state.pacemaker?.isRunning == true)
       return
     }

@@ -67,7 +67,7 @@ enum Cure: Sendable, Hashable {
   case prepareUpgrade(UpgradeTask, on: CommandPlace)
 
   /// The members do that without a node that has been upgraded too early.
-  case catchUpWithUpgrade(UpgradeTask, on: CommandPlace, isOfProxmox: Bool, hasPacemaker: Bool)
+  case catchUpWithUpgrade(UpgradeTask, on: CommandPlace, hasPacemaker: Bool)
 
   /// No partition can do that, so one stopped node gets a file from which a repair can start.
   case convertStoppedNode(on: CommandPlace, besidesRunning: Bool)

@@ -31,8 +31,8 @@ enum CureAdvisor {
     case .convertToKnet(let isSplit): [converting(isSplit: isSplit)]
 
     case .prepareUpgrade(let task, let place): [step(for: task, as: .setting).on(place)]
-    case .catchUpWithUpgrade(let task, let place, let isOfProxmox, let hasPacemaker):
-      [catchingUp(with: task, isOfProxmox: isOfProxmox, hasPacemaker: hasPacemaker).on(place)]
+    case .catchUpWithUpgrade(let task, let place, let hasPacemaker):
+      [catchingUp(with: task, hasPacemaker: hasPacemaker).on(place)]
     case .convertStoppedNode(let place, let besidesRunning):
       [convertingStoppedNode(besidesRunning: besidesRunning).on(place)]
 
@@ -107,13 +107,12 @@ enum CureAdvisor {
     return task == .renewKey ? step : step.restarting(.allAtOnce)
   }
 
-  private static func catchingUp(with task: UpgradeTask, isOfProxmox: Bool, hasPacemaker: Bool)
+  private static func catchingUp(with task: UpgradeTask, hasPacemaker: Bool)
     -> AdvisedStep
   {
     let leftOut = "the upgraded node misses the change, until doctor --fix brings it back"
     guard case .convert = task else {
-      var renewal = step(for: .renewKey, as: .standalone)
-      if isOfProxmox { renewal = renewal.forcing(.members, risk: leftOut) }
+      let renewal = step(for: .renewKey, as: .standalone).forcing(.members, risk: leftOut)
       guard task == .addCipher else { return renewal }
       // The usual restart of all members would leave Pacemaker waiting for the absent node.
       let risk = "if the change fails, its rollback can split the cluster until corosync restarts"

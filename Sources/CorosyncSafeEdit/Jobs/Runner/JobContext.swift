@@ -44,6 +44,9 @@ final class JobContext {
   /// True if an earlier program has worked on the job.
   var isResumed = false
 
+  /// True if a change has brought the file to the result of the job's first step.
+  var followsChange = false
+
   /// The ``CheckPolicy/encodedNames`` with which an earlier program began the job.
   var checksInRecord: Set<String> = []
 
@@ -84,7 +87,7 @@ final class JobContext {
   var here: Participant? { machines.first { self[$0]?.isHere == true } }
 
   /// False if the members' file is known to be as it was before the job.
-  var mayHaveChangedFile: Bool { isResumed || !changes.isEmpty }
+  var mayHaveChangedFile: Bool { isResumed || followsChange || !changes.isEmpty }
 
   /// False if the job is known to have stopped no daemon.
   var mayHaveStoppedDaemons: Bool { isResumed || hasStoppedDaemons }
@@ -157,10 +160,19 @@ final class JobContext {
   func dryRun(
     _ operations: [any EditOperation], _ adjust: (inout EditOptions) -> Void = { _ in }
   ) throws(StepFailure) -> EditOutcome {
-    let editor = try editor { options in
+    var editor = try editor { options in
       options.isDryRun = true
       adjust(&options)
-    }.previewing
+    }
+    // A refusal has to say truly what would become of the nodes that are not members.
+    if !isForced(CheckName.members), let (live, state) = try? cluster(),
+      let wanted = try? live.document.applying(operations),
+      let context = editor.context.findingStoppedNodes(
+        from: live, to: Configuration(wanted), in: state)
+    {
+      editor = SafeEditor(context)
+    }
+    editor = editor.previewing
     try refusing(editor.refuseUnloadedEdit())
     let live = try refusing(editor.liveConfiguration())
     let new = (try? live.document.applying(operations)).map { Configuration($0) } ?? live
