@@ -39,6 +39,7 @@ import Testing
     Cluster.run { cluster in
       let reply = cluster.type("node remove node3 --stop", atStep: 2) { $0.rejectFiles(on: 1) }
       #expect(reply.status == 1 && reply.output.contains("rolled back: all machines"), "\(reply)")
+      #expect(!reply.output.contains("to override"), "\(reply)")
       #expect(!reply.output.contains("nothing was written"), "\(reply)")
     }
   }

@@ -26,6 +26,9 @@ extension Simulation {
 
     /// True if the user was told that every node has run the change.
     var isProved = false
+
+    /// The stopped nodes of which the user was told that they have got the file, or have not.
+    var suppliedNodes = SuppliedNodes()
   }
 
   /// Starts a user's change on a node.
@@ -48,7 +51,9 @@ extension Simulation {
       guard !state.programs[number].isDead else { return false }
       state.tell("TOLD: \(answer.kind.rawValue): \(answer.words)")
       answers.withLock { $0.append(answer) }
-      if answer.isProved, let node = state.nodeThatNeverRan(answer.line) {
+      if answer.isProved,
+        let node = state.nodeThatNeverRan(answer.line, besides: answer.suppliedNodes)
+      {
         untruths.withLock {
           $0.append("\(answer.line) was verified before node \(node + 1) ran it")
         }
@@ -79,12 +84,13 @@ extension Simulation {
         return Answer(kind: .notWritten, line: line, words: "no corosync runs")
       }
       let path = try ConfigurationPath(parsing: key)
-      let outcome = try editor.apply(
-        EditRequest(.operations([SetKey(path, to: value)]), command: "set \(key)", user: 0)
-      ).single
+      let change = try editor.apply(
+        EditRequest(.operations([SetKey(path, to: value)]), command: "set \(key)", user: 0))
+      let outcome = change.single
       let kind = Answer.Kind(outcome)
       return Answer(
-        kind: kind, line: line, words: "\(outcome.result)", isProved: outcome.result == .verified)
+        kind: kind, line: line, words: "\(outcome.result)", isProved: outcome.result == .verified,
+        suppliedNodes: change.suppliedNodes)
     } catch {
       return Answer(kind: .notWritten, line: line, words: "\(error)")
     }
@@ -148,8 +154,14 @@ extension Simulation.Answer.Kind {
 }
 
 extension World.State {
-  fileprivate func nodeThatNeverRan(_ line: String) -> Int? {
-    nodes.firstIndex { node in !node.contentsRun.contains { $0.lines.contains(line) } }
+  /// A stopped node must have the line in its file instead, unless the result says that it has not.
+  fileprivate func nodeThatNeverRan(_ line: String, besides supplied: SuppliedNodes) -> Int? {
+    nodes.firstIndex { node in
+      let name = Site.name(of: node.number)
+      if supplied.failures.contains(where: { $0.node == name }) { return false }
+      if supplied.labels.contains(name), node.content.contains(line.utf8) { return false }
+      return !node.contentsRun.contains { $0.lines.contains(line) }
+    }
   }
 
   /// Picks a decision about a change that waits this long, with its node and its time.

@@ -54,7 +54,7 @@ public struct Objection: Error, Hashable, CustomStringConvertible {
   }
 
   /// This objection for a situation in which no `--force` should be offered.
-  var withoutOverride: Objection {
+  package var withoutOverride: Objection {
     isForcible ? Objection(node: node, id: id, message: message, advice: advice) : self
   }
 

@@ -96,7 +96,9 @@ package struct RecoveryRunner {
         return outcome
       }
       try caller.willBegin(.series(series))
-      outcome.series = try editor.resume(series, direction)
+      let context =
+        direction == .stay ? editor.context : editor.context.findingStoppedNodes(for: series)
+      outcome.series = try SafeEditor(context).resume(series, direction)
     }
     if direction != .stay { outcome.suppliedNodes = editor.context.supplyStoppedNodes() }
     if direction == .onward { try startDevice(with: editor, &outcome) }

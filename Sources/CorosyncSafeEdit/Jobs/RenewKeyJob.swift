@@ -43,7 +43,10 @@ struct RenewKeyJob: Job {
   /// The checksums of the former key files; only a node that has one of them gets the new key.
   let formerKeys: Set<String>
 
-  var replacedKeys: Set<String>? { formerKeys }
+  /// The names of the nodes that are offline and get the new key.
+  let recipients: Set<String>
+
+  var keyRenewal: KeyRenewal? { KeyRenewal(formerKeys: formerKeys, recipients: recipients) }
 
   var steps: [any JobStep] {
     [
@@ -92,7 +95,7 @@ extension RenewKeyJob {
     try WriteTemporaryKey.requireUsualKey(of: live, states, context)
     let formerKeys = Set(states.filter { $0.machine == context.here }.flatMap(\.state.keys.values))
     let contents = try refusing(rethrowing(contents(of: live, key, editor), as: SafeEditError.edit))
-    let stopped = try context.supplier(replacing: formerKeys)
+    let stopped = try context.supplier(for: KeyRenewal(formerKeys: formerKeys))
       .survey(from: live, to: Configuration(ofClusterNode: contents[2]), in: state)
     var forced = CheckName.harmlessTogether.union(ShortTimers.checksWaivedAtEnd)
     // An interrupted renewal has to go on, and has locked the other nodes out already.
@@ -101,7 +104,7 @@ extension RenewKeyJob {
     }
     let job = RenewKeyJob(
       path: key.path, place: key.place, contents: contents, forced: forced.rawValues,
-      formerKeys: formerKeys)
+      formerKeys: formerKeys, recipients: Set(stopped.recipients))
     if !forced.contains(.members) {
       try job.refuseAbsentNodes(of: live, in: state, besides: stopped, context)
     }

@@ -31,7 +31,11 @@ struct JobPrinter {
   func refuse(_ error: SafeEditError, after outcome: JobOutcome) throws -> Never {
     guard outcome.hasMadeSteps else { try refuse(error) }
     screen.warn(outcome.warnings)
-    try refuse(error, saying: error.linesOfLaterStep(for: path) + [outcome.summary])
+    // The step was refused in a state that the job has made, so an override is no advice for a
+    // new attempt.
+    let objections = error.hasObjections ? error.reasons.map(\.withoutOverride) : nil
+    let shown = objections.map(SafeEditError.objected) ?? error
+    try refuse(error, saying: shown.linesOfLaterStep(for: path) + [outcome.summary])
   }
 
   private func refuse(_ error: SafeEditError, saying lines: [String]) throws -> Never {

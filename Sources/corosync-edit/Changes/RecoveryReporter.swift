@@ -55,7 +55,7 @@ struct RecoveryReporter: RecoveryCaller {
       target,
       finalLines: UnfinishedWorkAdvisor(stopped: .change).lines,
       status: .uncertain)
-    let editor = target.editor(options, signals: signals)
+    let editor = target.editor(options, signals: signals, recovers: true)
     file = (target, editor)
     return editor
   }

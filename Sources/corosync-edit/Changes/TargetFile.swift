@@ -163,12 +163,13 @@ final class TargetFile: Sendable {
 
   /// Returns an editor that shows its progress.
   func editor(
-    _ options: EditOptions = EditOptions(), signals: StopSignals? = nil, onlyReloads: Bool = false
+    _ options: EditOptions = EditOptions(), signals: StopSignals? = nil, onlyReloads: Bool = false,
+    recovers: Bool = false
   ) -> SafeEditor {
     let composer = PlanComposer(for: console, onlyReloads: onlyReloads)
-    // `reload` has no question.
+    // Neither `reload` nor `recover` has a question.
     let reporter = ChangeReporter(
-      composer, of: path, on: screen, isConfirmed: onlyReloads, signals: signals)
+      composer, of: path, on: screen, isConfirmed: onlyReloads || recovers, signals: signals)
     return editor(options, observer: reporter)
   }
 }

@@ -126,7 +126,7 @@ struct ClusterHazardTests {
         $0.rest = quorum("device {\nmodel: net\nnet {\nhost: q\ntie_breaker: 3\n}\n}")
       }, cluster: away,
       new: without(node: 3, quorum: "device {\nmodel: net\nnet {\nhost: q\ntie_breaker: 1\n}\n}"),
-      hazards: ["tie-breaker-removed", "device-nodes-changed"]),
+      hazards: ["tie-breaker-removed", "device-nodes-changed", "device-setting-pending"]),
   ]
 
   /// Four nodes with a tie breaker: the half with the lowest id stays quorate.
@@ -224,7 +224,7 @@ struct ClusterHazardTests {
       cluster: cluster(joined: [1], links: [:], votes: 3, expected: 5),
       new: file.with {
         $0.rest = quorum("device {\nmodel: net\nnet {\nhost: r\n}\n}")
-      }, hazards: []),
+      }, hazards: ["device-setting-pending"]),
   ]
 
   @Test(arguments: links + nodes + tieBreakers + votes + counts)

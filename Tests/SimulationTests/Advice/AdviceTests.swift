@@ -225,7 +225,7 @@ import Testing
     arguments: [
       ("doctor --fix", "doctor --fix", nil),
       ("doctor --fix", "doctor --repair", .refused),
-      ("doctor --fix", "set totem.token 9000", .refused),
+      ("doctor --fix", "set quorum.wait_for_all 1", .refused),
       ("doctor --fix", "recover", .circle),
       ("error: ", "note: ", .unexplained),
       (": corosync-edit doctor --fix", " on node3: systemctl stop corosync", .unannouncedLoss),

@@ -7,6 +7,7 @@ struct SeriesCommands {
     let kind: Simulation.Answer.Kind
     let words: String
     var warnings: [String] = []
+    var suppliedNodes = SuppliedNodes()
   }
 
   let editor: SafeEditor
@@ -14,11 +15,15 @@ struct SeriesCommands {
   /// Runs `link add`, `link move`, `apply --in-steps` or `set`.
   func change(_ request: EditRequest, inSteps: Bool) -> Report {
     do {
-      switch try editor.apply(request, allowing: inSteps ? .steps : []).file {
-      case .single(let outcome): return Report(outcome)
-      case .series(let outcome): return Report(outcome)
+      let change = try editor.apply(request, allowing: inSteps ? .steps : [])
+      var report: Report
+      switch change.file {
+      case .single(let outcome): report = Report(outcome)
+      case .series(let outcome): report = Report(outcome)
       case nil: preconditionFailure("only a restart can take the place of the change")
       }
+      report.suppliedNodes = change.suppliedNodes
+      return report
     } catch {
       return Report(kind: .notWritten, words: "\(error) \(error.objections)")
     }

@@ -132,7 +132,7 @@ extension SeriesSimulation {
   private func tell(_ report: SeriesCommands.Report, by program: Int) -> Bool {
     let answer = Simulation.Answer(
       kind: report.kind, line: series.line, words: "\(report.words) \(report.warnings)",
-      isProved: report.kind == .verified)
+      isProved: report.kind == .verified, suppliedNodes: report.suppliedNodes)
     guard simulation.tell(answer, by: program) else { return false }
     check(report)
     return true

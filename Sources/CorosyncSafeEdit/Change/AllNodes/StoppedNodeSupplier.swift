@@ -3,14 +3,23 @@ import CorosyncStore
 import FoundationEssentials
 import SystemPackage
 
+/// The part of a key renewal that concerns stopped nodes.
+struct KeyRenewal {
+  /// The checksums of the keys that are replaced; a node with any other key keeps it.
+  let formerKeys: Set<String>
+
+  /// The labels of the nodes that the user has seen in the plan; no other one gets the key.
+  var recipients: Set<String> = []
+}
+
 /// Gives the members' file to nodes whose corosync is stopped, and which ssh reaches.
 ///
 /// It stores nothing, so any later program can do what a killed one has left undone.
 struct StoppedNodeSupplier: UsesEditContext {
   let context: EditContext
 
-  /// The checksums of the keys that a renewal replaces; nil if the nodes get no key.
-  var replacedKeys: Set<String>?
+  /// Nil if the nodes get no key.
+  var renewal: KeyRenewal?
 
   /// The labels of the nodes whose files a job sees to itself.
   var excluded: [String] = []
@@ -37,7 +46,7 @@ struct StoppedNodeSupplier: UsesEditContext {
   ///
   /// `labels` are the nodes that a plan has named; nil for all that are not members.
   func supply(_ labels: [String]? = nil) -> SuppliedNodes {
-    var result = SuppliedNodes(includesKey: replacedKeys != nil)
+    var result = SuppliedNodes(includesKey: renewal != nil)
     if labels == [] { return result }
     guard let (live, state) = finalFile() else {
       let advice =
@@ -55,7 +64,7 @@ struct StoppedNodeSupplier: UsesEditContext {
         let task = missed.first { $0.labels.contains(label) }
           .map { "\($0.consequence); \($0.instruction)" }
         // Without a plan, nothing was promised to a node that may well have the file.
-        if task == nil, labels == nil, replacedKeys == nil { continue }
+        if task == nil, labels == nil, renewal == nil { continue }
         let advice = task ?? "to bring it back, run: \(here: "corosync-edit doctor --fix")"
         result.failures.append(failure(of: label, error.message, advice))
       }
@@ -64,7 +73,7 @@ struct StoppedNodeSupplier: UsesEditContext {
   }
 
   private func failure(of label: String, _ reason: String, _ advice: String) -> Objection {
-    let gift = replacedKeys == nil ? "the members' file" : "the new key"
+    let gift = renewal == nil ? "the members' file" : "the new key"
     return Objection(node: label, message: "it did not get \(gift): \(reason)", advice: advice)
   }
 
@@ -80,9 +89,12 @@ struct StoppedNodeSupplier: UsesEditContext {
 
   /// Returns false if the machine has the file already.
   private func give(_ file: Configuration, to machine: ReachedMachine) throws(Objection) -> Bool {
-    if machine.report.bytes == file.document.bytes, replacedKeys == nil { return false }
+    if machine.report.bytes == file.document.bytes, renewal == nil { return false }
+    if renewal?.recipients.contains(machine.label) == false {
+      throw Objection(message: "the plan has left it out")
+    }
     try check(machine, for: file, over: file)
-    if replacedKeys != nil, let path = file.keyPath {
+    if renewal != nil, let path = file.keyPath {
       try machine.ask(PutKey(key: Data(try key(at: path)), path: path))
     }
     try machine.ask(PutFiles(file.document.bytes, by: store.journal.process.command))
@@ -131,8 +143,10 @@ struct StoppedNodeSupplier: UsesEditContext {
   private func hasUsableKey(_ machine: MachineState, for file: Configuration) -> Bool {
     guard let path = file.keyPath else { return true }
     let own = (try? key(at: path)).map { Checksum($0).text }
-    guard let replacedKeys else { return own != nil && machine.keys[path] == own }
-    return machine.keyFile?.checksum.map { replacedKeys.contains($0) || $0 == own } ?? true
+    guard let formerKeys = renewal?.formerKeys else {
+      return own != nil && machine.keys[path] == own
+    }
+    return machine.keyFile?.checksum.map { formerKeys.contains($0) || $0 == own } ?? true
   }
 
   /// False if a content may be an edit by hand, which must not be lost.
@@ -171,6 +185,17 @@ extension EditContext {
     var options = options
     options.checks.stoppedNodes = nodes
     return with(options: options).adjusting { $0.checks.stoppedNodes = nodes }
+  }
+
+  /// Returns the context in which the rest of a series treats stopped nodes as its first steps did.
+  ///
+  /// The caller has to call ``supplyStoppedNodes()`` afterwards.
+  func findingStoppedNodes(for series: ChangeSeries) -> EditContext {
+    guard case .command = perChange.role, !perChange.forced.contains(.members),
+      let last = series.plan.contents.last, let live = try? liveConfiguration(),
+      let state = try? clusterState()
+    else { return self }
+    return findingStoppedNodes(from: live, to: configuration(last), in: state) ?? self
   }
 
   /// Gives the file to the stopped nodes that no plan has named, as after a killed command.

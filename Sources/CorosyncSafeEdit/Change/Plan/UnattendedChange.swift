@@ -33,7 +33,8 @@ struct UnattendedChange: UsesEditContext {
     guard try records.series(series, leadsToResultOf: request) else {
       throw try records.refusal(for: series)
     }
-    return try ChangeInSteps(context: context).resumeOrPreview(series)
+    return try ChangeInSteps(context: context.findingStoppedNodes(for: series)).resumeOrPreview(
+      series)
   }
 
   /// Plans, checks and makes a change, whatever else is unfinished.

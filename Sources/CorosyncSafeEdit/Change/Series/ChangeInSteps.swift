@@ -54,7 +54,7 @@ struct ChangeInSteps: UsesEditContext {
     if direction == .stay { return try records.end(held, at: position, .dropped) }
     // If the user was promised an automatic rollback, every remaining step must have one.
     let needsOwnCopies = direction == .onward && series.plan.needsOwnCopies
-    let context = findingStoppedNodes(for: series).adjusting { perChange in
+    let context = context.adjusting { perChange in
       perChange.needsOwnCopies = needsOwnCopies
       if position < series.plan.stepToConfirm {
         perChange.confirmWithin = perChange.confirmWithin ?? series.plan.secondsToConfirm
@@ -63,15 +63,6 @@ struct ChangeInSteps: UsesEditContext {
     let loop = SeriesStepLoop(context: context, held: held)
     let outcome = loop.run(from: position, direction)
     return outcome.isFirstStepRolledBack ? discarding(outcome, held) : outcome
-  }
-
-  /// Returns the context in which the remaining steps treat stopped nodes as the first ones did.
-  private func findingStoppedNodes(for series: ChangeSeries) -> EditContext {
-    guard case .command = role, !perChange.forced.contains(.members),
-      let last = series.plan.contents.last, let live = try? liveConfiguration(),
-      let state = try? clusterState()
-    else { return context }
-    return context.findingStoppedNodes(from: live, to: configuration(last), in: state) ?? context
   }
 
   /// Removes the temporary ping timers of a change that the user has just confirmed.

@@ -20,8 +20,8 @@ protocol Job: Codable, Sendable {
   /// True if the job stops corosync on members, so that it must go on without one; by default false.
   var stopsMembers: Bool { get }
 
-  /// The checksums of the keys that the job replaces, on stopped nodes too; by default nil.
-  var replacedKeys: Set<String>? { get }
+  /// Nil, the default, unless the job gives stopped nodes a new key.
+  var keyRenewal: KeyRenewal? { get }
 
   /// Repeats the checks of the plan that still apply, before a job is resumed or stops a daemon.
   ///
@@ -51,7 +51,7 @@ extension Job {
   var finalSteps: [any JobStep] { [] }
   var lastingSteps: [any JobStep] { steps }
   var stopsMembers: Bool { false }
-  var replacedKeys: Set<String>? { nil }
+  var keyRenewal: KeyRenewal? { nil }
   func repeatChecks(_ context: JobContext) throws(StepFailure) {}
   func warningsWithFewerMachines(_ context: JobContext) -> [String] { [] }
   func leftovers(_ context: JobContext) -> [Objection] { [] }

@@ -29,7 +29,7 @@ extension JobContext {
     let changesFile = (job.steps + job.finalSteps).contains { !$0.reloadedContents.isEmpty }
     guard changesFile, mayHaveChangedFile else { return [] }
     let recipients = isResumed ? nil : plan.stoppedNodes?.recipients ?? []
-    guard let supplier = try? supplier(replacing: isDone ? job.replacedKeys : nil) else {
+    guard let supplier = try? supplier(for: isDone ? job.keyRenewal : nil) else {
       if recipients == [] { return [] }
       let warning = Objection(
         message: "corosync does not respond, so offline nodes were not given the members' file",
@@ -41,8 +41,8 @@ extension JobContext {
     return supplied.failures
   }
 
-  func supplier(replacing keys: Set<String>? = nil) throws(StepFailure) -> StoppedNodeSupplier {
+  func supplier(for renewal: KeyRenewal? = nil) throws(StepFailure) -> StoppedNodeSupplier {
     StoppedNodeSupplier(
-      context: try editor().context, replacedKeys: keys, excluded: outsiders.map(\.name))
+      context: try editor().context, renewal: renewal, excluded: outsiders.map(\.name))
   }
 }

@@ -179,7 +179,7 @@ struct RepairPlannerTests {
     machines[position] = Machine(file: file, running: nil, release: Self.upgraded)
     #expect(diagnosis(machines).plan.machines.isEmpty)
     let (kinds, commands) = advice(machines)
-    #expect(kinds == [.buildConflict] && commands == ["corosync-edit key renew"])
+    #expect(kinds == [.buildConflict] && commands == ["corosync-edit key renew --force members"])
   }
 
   @Test(arguments: ["", "secauth: off\n", "transport: udpu\n"], 0..<3)
