@@ -23,7 +23,9 @@ struct DeviceRefusalTests {
     try lab.require("corosync-edit \(Self.setup) --yes")
     let check = "device-host-unreachable"
     let typo = "set quorum.device.net.host 10.10.0.99 --force device-setting-pending"
-    try lab.requireRefusalOnBothRoutes(of: typo, by: check)
+    try lab.requireRefusal(of: typo, by: check)
+    try lab.require("corosync-edit \(typo) --output \(LabCluster.candidate)")
+    try lab.requireRefusal(of: "apply \(LabCluster.candidate) --owned --restart", by: check)
     try lab.requireRefusal(of: "qdevice set --port 5999 --force device-setting-pending", by: check)
     try lab.requireRestores(afterForcing: check, typo)
 

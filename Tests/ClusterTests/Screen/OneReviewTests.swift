@@ -30,7 +30,7 @@ import Testing
     "quorum set --votes uno=1 --votes dos=1",
     "node add cuatro --addr 10.10.2.9", "node remove cuatro",
     "quorum set wait_for_all=1",
-    "qdevice add qnetd --algorithm lms --tls off", "qdevice set --tie-breaker highest",
+    "qdevice add qnetd --algorithm lms --tls off", "qdevice set --keep-active off",
     "qdevice remove",
   ]
 
