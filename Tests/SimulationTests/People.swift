@@ -28,7 +28,7 @@ extension Simulation {
     var isProved = false
 
     /// The stopped nodes of which the user was told that they have got the file, or have not.
-    var suppliedNodes = SuppliedNodes()
+    var suppliedNodes: SuppliedNodes?
   }
 
   /// Starts a user's change on a node.
@@ -155,8 +155,9 @@ extension Simulation.Answer.Kind {
 
 extension World.State {
   /// A stopped node must have the line in its file instead, unless the result says that it has not.
-  fileprivate func nodeThatNeverRan(_ line: String, besides supplied: SuppliedNodes) -> Int? {
-    nodes.firstIndex { node in
+  fileprivate func nodeThatNeverRan(_ line: String, besides supplied: SuppliedNodes?) -> Int? {
+    let supplied = supplied ?? SuppliedNodes()
+    return nodes.firstIndex { node in
       let name = Site.name(of: node.number)
       if supplied.failures.contains(where: { $0.node == name }) { return false }
       if supplied.labels.contains(name), node.content.contains(line.utf8) { return false }

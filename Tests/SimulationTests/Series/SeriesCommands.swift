@@ -7,7 +7,7 @@ struct SeriesCommands {
     let kind: Simulation.Answer.Kind
     let words: String
     var warnings: [String] = []
-    var suppliedNodes = SuppliedNodes()
+    var suppliedNodes: SuppliedNodes?
   }
 
   let editor: SafeEditor
