@@ -272,6 +272,7 @@ struct ClusterHazardTests {
         [
           "all-links-replaced", "node-id-changed", "node-list-removed", "tie-breaker-removed",
           "device-nodes-changed", "split-brain", "never-quorate", "no-node-can-fail",
+          "device-setting-pending",
         ].contains($0)
       }
       // If a running cluster loses its quorum, faults that follow from it are not reported.
