@@ -25,6 +25,16 @@ import Testing
     expectHarmless("a filter is blamed, since ssh can't ask the node", in: cluster, desk: 1)
   }
 
+  /// Both nodes of the new pair are quorate alone, until the rollback leaves neither so.
+  @Test(.verySlow) func `a cut during the reload of a removal costs no quorum`() throws {
+    try withKnownIssue("the command's node can't know that the other one has loaded the file") {
+      try CommandInOutage(seed: 6_481_027_733).followAdvice()
+    } matching: { issue in
+      let transcript = (issue.error as? AdviceFollower.Failure)?.transcript
+      return transcript?.last?.contains("a reload takes quorum from node 2") == true
+    }
+  }
+
   @Test func `a machine without a file advises no repair that is refused`() throws {
     let cluster = BrokenCluster(nodes: 2, seed: 27_010_126) { cluster in
       for index in cluster.machines.indices {

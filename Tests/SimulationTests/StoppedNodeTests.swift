@@ -23,7 +23,13 @@ import Testing
   @Test(arguments: SimulatedRuns.starts)
   func `it joins at its next start, whatever becomes of a change`(from start: UInt64) {
     guard SimulatedRuns.includes("stopped node") else { return }
-    for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(40)) {
+    let seeds = SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(160))
+    defer {
+      if SimulatedRuns.wanted != nil {
+        print("stopped node: \(seeds.count) runs from seed \(start)")
+      }
+    }
+    for seed in seeds {
       var random = SplitMix64(seed: seed)
       let (command, calls) = random.pick(Self.commands)
       let fault = random.pick(Self.faults)
@@ -155,7 +161,11 @@ import Testing
 
 extension HalfDoneWorkTests.Cluster {
   fileprivate func stopLastNode() {
-    world.state.withLock { $0.stopCorosync($0.nodes.count - 1, "for patching") }
+    world.state.withLock { state in
+      state.stopCorosync(state.nodes.count - 1, "for patching")
+      // Otherwise the end of the faults would start it.
+      state.nodes[state.nodes.count - 1].wasDisabled = true
+    }
     pause()
   }
 

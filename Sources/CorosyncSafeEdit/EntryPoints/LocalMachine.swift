@@ -1,4 +1,5 @@
 package import CorosyncConf
+package import CorosyncRuntime
 package import CorosyncStore
 package import SystemPackage
 
@@ -48,6 +49,9 @@ package struct LocalMachine: Sendable {
 
   /// A client of corosync, even if none runs now; nil if this program can't talk to corosync.
   package var daemonClient: (any ClusterRuntime)? { environment.daemonClient }
+
+  /// Returns the status of corosync-qdevice; throws the reason why it is not known.
+  package func deviceStatus() throws(Objection) -> DeviceStatus { try environment.deviceStatus() }
 
   /// True if pcs is known to manage this machine.
   package var runsPcsd: Bool { environment.runsPcsd }

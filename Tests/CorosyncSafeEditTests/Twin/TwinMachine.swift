@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncRuntime
 import CorosyncStore
 import SystemPackage
 import Testing
@@ -73,6 +74,10 @@ struct TwinMachine: MachineEnvironment {
 
   /// Returns false if `/etc/pve` stays read-only.
   var hasPmxcfsJoined: @Sendable () -> Bool = { true }
+
+  func deviceStatus() throws(Objection) -> DeviceStatus {
+    throw Objection(message: "corosync-qdevice is not running")
+  }
 
   func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost {
     throw UnreachableNode(label: name, reason: "no such host", advice: nil)

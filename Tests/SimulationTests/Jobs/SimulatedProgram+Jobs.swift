@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncRuntime
 import CorosyncStore
 import FoundationEssentials
 import MemoryFiles
@@ -156,6 +157,10 @@ extension SimulatedProgram {
       if case .readVote = task { return state.hasVotingDevice(node) ? [] : Array("no vote".utf8) }
       return Array(try state.nodes[node].device.perform(task).utf8)
     }
+  }
+
+  func deviceStatus() throws(Objection) -> DeviceStatus {
+    throw Objection(message: "the status of corosync-qdevice is not simulated")
   }
 
   func deviceHost(_ name: String, by reach: NodeReach) -> any DeviceHost {

@@ -1,5 +1,5 @@
 import CorosyncConf
-package import CorosyncRuntime
+import CorosyncRuntime
 import CorosyncStore
 
 /// Runs corosync-qdevice-tool, which asks the corosync-qdevice of this node for its status.
@@ -10,7 +10,7 @@ package enum QdeviceStatusReader {
   package static let certificateFolder = "/etc/corosync/qdevice/net/nssdb"
 
   /// Returns the status of corosync-qdevice; throws the reason why it is not known.
-  package static func status() throws(Objection) -> DeviceStatus {
+  static func status() throws(Objection) -> DeviceStatus {
     let result: ExternalProgram.Result
     do {
       result = try ExternalProgram(name, ["-s", "-v"]).run()

@@ -464,6 +464,7 @@ package struct PreparedJob: PreparedWork {
       return "rolled back: \(list(names)) \(names.count == 1 ? "is" : "are") unchanged"
     case .rolledBack:
       return "rolled back: \(job.summaryOfUndoing(context) ?? "all machines are unchanged")"
+        + context.furtherResults.map { "; \($0)" }.joined()
     case .uncertain: return "uncertain: \(command) is not finished"
     case .closed: return "the record of \(command) is closed, and the machines are left as they are"
     }

@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncRuntime
 import CorosyncStore
 import Subprocess
 import SystemPackage
@@ -202,6 +203,9 @@ protocol MachineEnvironment: Sendable {
   func examine(logAge: Double) -> MachineState
 
   func randomBytes(_ count: Int) -> [UInt8]
+
+  /// Returns the status of corosync-qdevice; throws the reason why it is not known.
+  func deviceStatus() throws(Objection) -> DeviceStatus
 
   /// Carries out a request about the quorum device; returns its output.
   func perform(_ task: DeviceTask) throws -> [UInt8]

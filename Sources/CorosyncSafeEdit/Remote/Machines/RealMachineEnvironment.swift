@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncRuntime
 import CorosyncStore
 import Glibc
 import Subprocess
@@ -81,6 +82,8 @@ struct RealMachineEnvironment: MachineEnvironment {
   func deviceHost(_ name: String, by reach: NodeReach) throws(UnreachableNode) -> any DeviceHost {
     try ShellOnlyDeviceHost.connect(to: name, by: reach)
   }
+
+  func deviceStatus() throws(Objection) -> DeviceStatus { try QdeviceStatusReader.status() }
 
   func awaitPmxcfs() -> Bool {
     PmxcfsState.awaitSynchronization { try? daemon?.state(within: LocalDaemonProcess.askLimit) }

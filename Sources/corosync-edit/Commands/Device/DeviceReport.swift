@@ -34,7 +34,7 @@ struct DeviceReport {
     }
     guard target.cluster != nil else { return report }
     do {
-      report.qdeviceStatus = try QdeviceStatusReader.status()
+      report.qdeviceStatus = try Invocation.machine.deviceStatus()
     } catch {
       report.reasonForNoQdeviceStatus = error.description
     }
