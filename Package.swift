@@ -123,7 +123,7 @@ let package = Package(
         "CorosyncStore", "MemoryFiles", "TestSupport", "corosync-edit",
         .product(name: "SystemPackage", package: "swift-system"),
       ],
-      exclude: ["README.md"]),
+      exclude: ["README.md", "Jobs/Unfenced"]),
     .target(name: "CFiber", path: "Tests/Helpers/CFiber"),
 
     // MARK: The command

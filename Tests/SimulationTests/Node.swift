@@ -57,6 +57,9 @@ struct Node {
   /// Its Pacemaker; nil if none is installed.
   var pacemaker: SimulatedPacemaker?
 
+  /// The real folder that has the files of its other programs; nil if it has none.
+  var workloadRoot: FilePath?
+
   /// The message with which `corosync -t` refuses every file; nil if it accepts them.
   var testModeRefusal: String?
 

@@ -82,8 +82,9 @@ extension SimulatedProgram {
 
   // MARK: Pacemaker
 
-  /// The files of other programs are not simulated.
-  func workloadFiles() -> WorkloadFileReader? { nil }
+  func workloadFiles() -> WorkloadFileReader? {
+    world.state.withLock { $0.nodes[node].workloadRoot }.map { WorkloadFileReader(root: $0.string) }
+  }
 
   func pacemakerFacts() -> PacemakerFacts? { world.state.withLock { $0.pacemakerFacts(on: node) } }
 

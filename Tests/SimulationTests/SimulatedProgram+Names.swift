@@ -20,10 +20,11 @@ extension SimulatedProgram {
 
   /// Of all that a daemon reads along with its file, only host names are checked.
   func host(beside file: String, node: @escaping @Sendable () -> NodeID?) -> HostReader? {
-    if world.state.withLock({ $0.site == nil }) { return nil }
+    if world.state.withLock({ $0.site == nil }), workloadFiles() == nil { return nil }
     return HostReader(
       users: .system, resolver: resolver, uidgidFiles: { _ in [] }, keyFile: { _ in .bytes(256) },
-      machine: { nil }, isAnyAnswering: { [self] hosts in hosts.contains(where: answers(at:)) })
+      machine: { nil }, isAnyAnswering: { [self] hosts in hosts.contains(where: answers(at:)) },
+      workloadFiles: { [self] in workloadFiles() })
   }
 
   /// True if a machine that is up and connected has an address or a name.

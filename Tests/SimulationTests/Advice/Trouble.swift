@@ -39,12 +39,11 @@ extension Trouble {
         }
       }
       guard let session else { break }
+      let story = world.state.withLock { $0.story?.lines.withLock { $0 } ?? [] }
+      if case .failure = session, !story.isEmpty { print(story.joined(separator: "\n")) }
       try session.get()
       let losses = world.state.withLock { $0.losses.failures }
-      guard losses.isEmpty else {
-        let story = world.state.withLock { $0.story?.lines.withLock { $0 } ?? [] }
-        throw follower.failure(.unannouncedLoss, story + losses)
-      }
+      guard losses.isEmpty else { throw follower.failure(.unannouncedLoss, story + losses) }
       transcripts.append(follower.transcript)
     }
     return transcripts

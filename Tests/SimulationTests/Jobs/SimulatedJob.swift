@@ -36,6 +36,9 @@ struct SimulatedJob: Sendable {
 
     """
 
+  /// The files of a machine whose Pacemaker is stopped, and has fencing disabled.
+  private static let unfenced = FilePath(#filePath).removingLastComponent().appending("Unfenced")
+
   let kind: Kind
   let count: Int
 
@@ -107,8 +110,6 @@ struct SimulatedJob: Sendable {
     var text = Simulation.content(nodes: kind.addsNode ? count - 1 : count)
     let provider = "provider: corosync_votequorum\n"
     if kind == .addNodeBesideDevice { text.replace(provider, with: provider + Self.deviceSection) }
-    // A removal leaves `two_node` off with this setting, as it does without fencing.
-    if kind == .addSecondNode { text.replace(provider, with: provider + "  wait_for_all: 0\n") }
     if kind != .renewKey || !isVariant {
       text.replace("cipher: none", with: "cipher: aes256")
       text.replace("hash: none", with: "hash: sha256")
@@ -123,6 +124,7 @@ struct SimulatedJob: Sendable {
       if membersBefore.contains(node) {
         files.put(Node.key, Self.oldKey)
         if kind == .setUpDevice, isVariant { state.nodes[node].device.certificates = "another" }
+        if kind == .addSecondNode { state.nodes[node].workloadRoot = Self.unfenced }
         if kind == .addNodeBesideDevice {
           state.nodes[node].device = Device(
             isRunning: true, isEnabled: true, certificates: "\(Device.authority) demo 1")
