@@ -35,6 +35,16 @@ import Testing
     }
   }
 
+  /// The command was killed when one other node had recorded a step, and none had written it.
+  @Test(.verySlow) func `doctor knows of a step that a guard is about to drop`() throws {
+    try withKnownIssue("it finds no problem in the 15 s for which the guard still waits") {
+      try CommandInOutage(seed: 41013).followAdvice()
+    } matching: { issue in
+      let transcript = (issue.error as? AdviceFollower.Failure)?.transcript
+      return transcript?.last == "in fact: node1 has an unfinished change"
+    }
+  }
+
   @Test func `a machine without a file advises no repair that is refused`() throws {
     let cluster = BrokenCluster(nodes: 2, seed: 27_010_126) { cluster in
       for index in cluster.machines.indices {

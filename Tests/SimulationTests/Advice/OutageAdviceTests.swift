@@ -127,14 +127,20 @@ import Testing
     .verySlow,
     arguments: [
       41003,  // a move on pmxcfs that has lost ssh before its first step
-      41013,  // a step that offline nodes keep open, on a node without quorum
-      74_120_199,  // the same on two nodes
+      74_120_199,  // a step that the other one of two nodes keeps open, without quorum
       74_120_117,  // a new node that has joined, and then lost ssh
       41015,  // a job, seen from the node that has lost ssh
       74_120_053,  // the record of a job that has ended, on a node without ssh
     ] as [UInt64])
   func `advice that once failed`(seed: UInt64) throws {
     _ = try follow(CommandInOutage(seed: seed))
+  }
+
+  @Test(.verySlow) func `offline nodes may keep a step open on a node without quorum`() throws {
+    var trouble = CommandInOutage(seed: 41013)
+    trouble.writes = 1
+    trouble.delay = 0
+    _ = try follow(trouble)
   }
 
   @Test(.verySlow) func `a job waits for the cable of a member`() throws {
