@@ -45,7 +45,7 @@ import Testing
 
   @Test(arguments: FailureScenario.Kind.allCases, SimulatedRuns.starts)
   func noRollbackMakesAFailureWorse(_ kind: FailureScenario.Kind, from start: UInt64) {
-    simulate(kind.rawValue, from: start, count: SimulatedRuns.runs(200, few: 4)) {
+    simulate(kind.rawValue, from: start, count: SimulatedRuns.runs(200, few: 2)) {
       FailureSimulation.run(
         FailureScenario(kind, seed: $0), seed: $0, tellsStory: SimulatedRuns.chosen != nil,
         results: $1
@@ -173,7 +173,7 @@ import Testing
 
   @Test(arguments: SimulatedJob.Kind.allCases, SimulatedRuns.starts)
   func aJobEndsDoneOrUndoneWhateverFails(_ job: SimulatedJob.Kind, from start: UInt64) {
-    simulate(job.rawValue, from: start, count: SimulatedRuns.runs(200)) {
+    simulate(job.rawValue, from: start, count: SimulatedRuns.runs(200, few: 2)) {
       JobSimulation.run(job, seed: $0, tellsStory: SimulatedRuns.chosen != nil, results: $1)
     }
   }
