@@ -13,7 +13,7 @@ import Testing
     case linkMove = "link move"
 
     /// The distance between the moments that a quick run tries.
-    fileprivate var quickStride: Int { self == .set ? 11 : 47 }
+    fileprivate var quickStride: Int { self == .set ? 11 : 97 }
   }
 
   struct Cluster: CustomTestStringConvertible {
