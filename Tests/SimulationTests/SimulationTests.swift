@@ -219,6 +219,11 @@ import Testing
     #expect(Simulation.run(seed: seed, onPmxcfs: true, losesMachine: true).failures == [])
   }
 
+  /// The other node of a pair dies just after the order, so that a question to it would take long.
+  @Test func anOrderedRollbackWaitsForNoDeadNode() {
+    #expect(Simulation.run(seed: 731_196, losesMachine: true).failures == [])
+  }
+
   /// A change without ssh is stuck on another node than the one where the operator works.
   @Test func survivorsAreToldWhereToRecover() {
     #expect(Simulation.run(seed: 7_135_272_969, onPmxcfs: true, losesMachine: true).failures == [])

@@ -50,7 +50,8 @@ final class MissedDecisionInquiry: ReadsLocalNode {
   func isDue(about entry: JournalEntry, in state: ClusterState) -> Bool {
     let isQuorate = state.quorum?.isQuorate ?? true
     let members = state.joined.filter { entry.nodes.contains($0.id) }
-    let isOverdue = entry.hasWaitedForConfirmation && !entry.awaitsConfirmation(at: clock.now())
+    // An ordered rollback has no deadline any more, and a wait would outdate the check of its safety.
+    let isOverdue = entry.hasWaitedForConfirmation && entry.secondsToConfirm(at: clock.now()) == 0
     let isSuspected = absence.isSuspected(seeing: members, at: clock.uptime(), isOverdue: isOverdue)
     if isSuspected || !isQuorate { wasAway = true }
     guard wasAway, entry.hasWaitedForConfirmation else { return false }
