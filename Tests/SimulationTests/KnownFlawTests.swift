@@ -25,16 +25,6 @@ import Testing
     expectHarmless("a filter is blamed, since ssh can't ask the node", in: cluster, desk: 1)
   }
 
-  /// Both nodes of the new pair are quorate alone, until the rollback leaves neither so.
-  @Test(.verySlow) func `a cut during the reload of a removal costs no quorum`() throws {
-    try withKnownIssue("the command's node can't know that the other one has loaded the file") {
-      try CommandInOutage(seed: 6_481_027_733).followAdvice()
-    } matching: { issue in
-      let transcript = (issue.error as? AdviceFollower.Failure)?.transcript
-      return transcript?.last?.contains("a reload takes quorum from node 2") == true
-    }
-  }
-
   /// The command was killed when one other node had recorded a step, and none had written it.
   @Test(.verySlow) func `doctor knows of a step that a guard is about to drop`() throws {
     try withKnownIssue("it finds no problem in the 15 s for which the guard still waits") {

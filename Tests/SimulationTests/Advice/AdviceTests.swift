@@ -84,9 +84,7 @@ import Testing
   /// A removal, an addition or the setup of a device is resumed after a node was cut off.
   @Test(.verySlow, arguments: [6_481_027_733, 6_481_027_887, 6_017_384_373] as [UInt64])
   func aResumedJobStopsNoNodeThatOthersNeed(seed: UInt64) throws {
-    var trouble = CommandInOutage(seed: seed)
-    // `KnownFlawTests` has the removal with a cut in the very moment of the reload.
-    if trouble.command.work == .removeNode { trouble.delay = .milliseconds(100) }
+    let trouble = CommandInOutage(seed: seed)
     try follow(trouble, KnownResults(), job: "'\(CommandInOutage.name)'", isSearch: true)
   }
 

@@ -98,11 +98,11 @@ final class NodeReader {
   func pendingRestarts() throws -> PendingRestarts { try editor().pendingRestarts() }
 
   /// Returns what the rollback of this node's unfinished change or series would cost.
-  func rollbackHarm() throws -> RollbackHarm {
+  func rollbackHarm(loadedBy loaded: Set<NodeID>) throws -> RollbackHarm {
     let editor = try editor()
     if let open = try editor.openEntries().first(where: \.isOfAllNodes) {
       guard let state = try editor.cluster?.state(within: .seconds(2)),
-        open.canHoldRollback(in: state)
+        open.canHoldRollback(in: state, loadedBy: loaded)
       else { return RollbackHarm() }
       return try editor.rollbackJudge(of: open).harm(in: state)
     }

@@ -42,7 +42,9 @@ extension ReadPendingRestarts: Query {
 }
 
 extension JudgeRollback: Query {
-  func answer(by reader: NodeReader) throws -> RollbackHarm { try reader.rollbackHarm() }
+  func answer(by reader: NodeReader) throws -> RollbackHarm {
+    try reader.rollbackHarm(loadedBy: loadedBy)
+  }
 }
 
 extension ReadJoinProgress: Query {

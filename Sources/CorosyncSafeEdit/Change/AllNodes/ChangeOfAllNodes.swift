@@ -495,15 +495,26 @@ extension ChangeOfAllNodes {
     awaitMembersOnNewLinks(since: startOfLoad)
     let state = try? cluster?.state(within: .seconds(2))
     let harms: [(node: NodeConnection, harm: RollbackHarm)]
+    let request = JudgeRollback(loadedBy: nodesLoadedWhileCutOff(in: state))
     if let state, state.quorum?.isQuorate ?? true {
-      harms = group.filter { state.joinedIDs.contains($0.node) }.currentRollbackHarms(
-        timedBy: clock)
+      let members = group.filter { state.joinedIDs.contains($0.node) }
+      harms = members.currentRollbackHarms(request, timedBy: clock)
     } else {
       // This node may be the one that has failed, while ssh still reaches a quorate partition.
-      harms = group.rollbackHarms(within: Self.patienceWithoutQuorum, of: clock)
+      harms = group.rollbackHarms(request, within: Self.patienceWithoutQuorum, of: clock)
     }
     let reasons = RollbackHarm(merging: harms.map(\.harm)).holdReasons
     return reasons.isEmpty ? nil : (reasons, harms.map(\.node))
+  }
+
+  /// Returns the nodes that run the new content, if a split may have kept corosync from learning that.
+  private func nodesLoadedWhileCutOff(in state: ClusterState?) -> Set<NodeID> {
+    // Without quorum, a watchdog leaves no time for one more question.
+    guard let state, state.quorum?.isQuorate ?? true else { return [] }
+    let known = state.joinedIDs.union(
+      state.members.filter { $0.configVersion == version }.map(\.id))
+    return group.filter { !known.contains($0.node) }
+      .nodesRunning(version, within: .seconds(1), of: clock)
   }
 
   /// Gives the links that the change adds their time to connect, while members are missing.

@@ -14,25 +14,45 @@ extension [NodeConnection] {
   ///
   /// A silent node may have just failed, which corosync notices only during the wait for it. So after
   /// such a wait, the others are asked again.
-  func currentRollbackHarms(timedBy clock: any StoreClock)
+  func currentRollbackHarms(
+    _ request: JudgeRollback = JudgeRollback(), timedBy clock: any StoreClock
+  )
     -> [(node: NodeConnection, harm: RollbackHarm)]
   {
     let patience = RollbackHarm.timeToJudge
     let start = clock.uptime()
-    let harms = rollbackHarms(within: patience, of: clock)
+    let harms = rollbackHarms(request, within: patience, of: clock)
     guard clock.uptime() - start > patience else { return harms }
-    return harms.map(\.node).rollbackHarms(within: patience, of: clock)
+    return harms.map(\.node).rollbackHarms(request, within: patience, of: clock)
   }
 
   /// Asks the nodes once, and returns the answers that come in time.
-  func rollbackHarms(within patience: Duration, of clock: any StoreClock)
+  func rollbackHarms(_ request: JudgeRollback, within patience: Duration, of clock: any StoreClock)
     -> [(node: NodeConnection, harm: RollbackHarm)]
   {
+    ask(request, patience: patience, of: clock).compactMap { node, answer in
+      answer.reply.map { (node, $0) }
+    }
+  }
+
+  /// Returns the nodes that answer in time that their corosync runs a `config_version`.
+  func nodesRunning(_ version: UInt64, within patience: Duration, of clock: any StoreClock)
+    -> Set<NodeID>
+  {
+    let running = ask(Read(.cluster), patience: patience, of: clock).filter { _, answer in
+      answer[\.cluster].reply?.loadedVersion == version
+    }
+    return Set(running.map(\.node.node))
+  }
+
+  /// Asks the nodes without closing the connection of one that answers late.
+  private func ask<Request: NodeRequest>(
+    _ request: Request, patience: Duration, of clock: any StoreClock
+  ) -> Answers<Request.Reply> {
     let start = clock.uptime()
-    let answers = ask(JudgeRollback(), within: patience + RollbackHarm.timeToJudge) { _ in
+    return ask(request, within: patience + RollbackHarm.timeToJudge) { _ in
       clock.uptime() - start > patience
     }
-    return answers.compactMap { node, answer in answer.reply.map { (node, $0) } }
   }
 }
 

@@ -27,6 +27,9 @@ final class RollbackHold: ReadsLocalNode {
   /// The uptime since which an offline node has been connected; nil while none is.
   private var connectedSince: Duration?
 
+  /// The offline nodes that say over ssh that they run the new content; nil until they are asked.
+  private var loadedWhileOffline: Set<NodeID>?
+
   private var entry: JournalEntry { held.entry }
 
   /// Nil while the contents of the change can't be read.
@@ -49,6 +52,7 @@ final class RollbackHold: ReadsLocalNode {
 
   /// Records if the rollback is held in a state of the cluster; returns true if it is.
   func update(_ rule: GuardRule, in state: ClusterState) -> Bool {
+    askNodesCutOffDuringReload(rule, in: state)
     let reasons = exchangeReasons(rule, in: state)
     // A record that can't be written is tried again in the next round, and the hold does not need it.
     if reasons.isEmpty {
@@ -157,7 +161,21 @@ extension RollbackHold {
   }
 
   private func mayHold(_ rule: GuardRule, in state: ClusterState) -> Bool {
-    rule.mayHoldRollback && entry.canHoldRollback(in: state)
+    rule.mayHoldRollback && entry.canHoldRollback(in: state, loadedBy: loadedWhileOffline ?? [])
+  }
+
+  /// Asks the nodes that were cut off during the reload if they have loaded the new content.
+  ///
+  /// That can take seconds, so it is done once, and only if the answer can prevent harm.
+  private func askNodesCutOffDuringReload(_ rule: GuardRule, in state: ClusterState) {
+    let unseen = entry.nodesNotSeenToLoad(in: state)
+    guard loadedWhileOffline == nil, rule.mayHoldRollback, !unseen.isEmpty,
+      entry.canHoldRollback(in: state, loadedBy: unseen), !isSafe(in: state), let reach, let judge
+    else { return }
+    let reached = reach.connect(
+      to: judge.live.nodes(in: unseen), from: state.localNode, state: store.journal.directory.path)
+    loadedWhileOffline = reached.group.nodesRunning(
+      judge.live.version, within: .seconds(5), of: clock)
   }
 
   private func isIntact(_ rule: GuardRule, in state: ClusterState) -> Bool {
@@ -192,17 +210,18 @@ extension RollbackHold {
 
 extension JournalEntry {
   /// False if the rollback has to go on, whatever it costs.
-  func canHoldRollback(in state: ClusterState) -> Bool {
+  ///
+  /// `loaded` has the offline nodes that say over ssh that they run the new content. A node that
+  /// has not loaded it could never rejoin, and so never end a hold.
+  func canHoldRollback(in state: ClusterState, loadedBy loaded: Set<NodeID>) -> Bool {
     // At the stage `prepared`, the user or the command has decided on the rollback.
-    stage != .prepared && wasLoaded(by: state)
+    stage != .prepared && nodesNotSeenToLoad(in: state).isSubset(of: loaded)
   }
 
-  /// True if all nodes of the change are known to have loaded its new content, even offline ones.
-  ///
-  /// A node that has not could never rejoin, and so never end a hold.
-  private func wasLoaded(by state: ClusterState) -> Bool {
-    if hasWaitedForConfirmation { return true }
+  /// Returns the nodes of the change of which corosync does not know that they have loaded it.
+  func nodesNotSeenToLoad(in state: ClusterState) -> Set<NodeID> {
+    if hasWaitedForConfirmation { return [] }
     let loaded = state.members.filter { $0.configVersion.flatMap(content(withVersion:)) == .new }
-    return nodes.isSubset(of: loaded.map(\.id))
+    return nodes.subtracting(loaded.map(\.id))
   }
 }

@@ -1,3 +1,4 @@
+import CorosyncConf
 import FoundationEssentials
 
 // The requests that only read. An agent answers them with its `NodeReader`, which can't write.
@@ -76,6 +77,9 @@ struct ReadAccess: NodeRequest {
 /// Returns what the rollback of the node's unfinished change or series would cost.
 struct JudgeRollback: NodeRequest {
   typealias Reply = RollbackHarm
+
+  /// The nodes that say that they run the new content, whether or not corosync knows that.
+  var loadedBy: Set<NodeID> = []
 
   var awaited: AwaitedReply { .state }
 }
