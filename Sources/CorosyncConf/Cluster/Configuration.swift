@@ -107,6 +107,11 @@ extension Configuration {
   /// The ids of the nodes that have one.
   package var nodeIDs: Set<NodeID> { Set(nodes.compactMap(\.id?.value)) }
 
+  /// Returns the name of a node for messages: its name in the file, or its nodeid if it has none.
+  package func label(of id: NodeID) -> String {
+    node(id).map { escaped($0.label) } ?? "nodeid \(id)"
+  }
+
   /// The node with this id; nil if there is none, or if `id` is nil.
   package func node(_ id: NodeID?) -> Node? {
     id.flatMap { id in nodes.first { $0.id?.value == id } }

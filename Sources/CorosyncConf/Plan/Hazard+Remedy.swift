@@ -74,7 +74,8 @@ extension Hazard.ID {
   var concernsStart: Bool {
     switch self {
     case .addressNotHere, .consensusTooShort, .deviceCertificateOutdated, .keyExposedOnProxmox,
-      .keyNotRead, .neverQuorate, .noNodeCanFail, .nodeLosesGuests, .splitBrain:
+      .keyNotRead, .neverQuorate, .noNodeCanFail, .nodeLosesGuests, .secauthOverridden,
+      .splitBrain:
       true
     default: isAddedMistake
     }

@@ -107,7 +107,8 @@ public struct HazardRuleSet: Sendable {
     TimersSlowRollbackHazard.self, DeviceWeakensSBDHazard.self, HashWithoutCipherHazard.self,
     DeviceTimeoutLoweredHazard.self, NodeLosesGuestsHazard.self, NoNodeCanFailHazard.self,
     TieBreakerPendingHazard.self, ConsensusTooShortHazard.self, AddedMistakeHazard.self,
-    PingTimersJumpHazard.self, DeviceSettingPendingHazard.self,
+    PingTimersJumpHazard.self, DeviceSettingPendingHazard.self, SecauthOverriddenHazard.self,
+    NewKeyFileExposedHazard.self,
   ])
 
   /// Those of the rules whose hazards also concern daemons that start with the file.

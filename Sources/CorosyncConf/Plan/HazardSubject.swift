@@ -28,6 +28,9 @@ package struct HazardSubject: Sendable {
   /// The timeout with which this machine's corosync-qdevice runs, in milliseconds; nil if unknown.
   package var runningDeviceTimeout: UInt32?
 
+  /// The file with the values that the daemon has read at its start; nil if the old one has them.
+  package var started: Configuration?
+
   /// Creates a subject from a change and what is known of the cluster and this host.
   package init(
     from old: Configuration, to new: Configuration, cluster: ClusterState? = nil,

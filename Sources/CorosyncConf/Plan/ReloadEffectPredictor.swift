@@ -106,11 +106,24 @@ struct ReloadEffectPredictor {
   private func keepsValueInEffect(_ change: Change, _ key: CatalogueKey) -> Bool {
     // If only one of the files has a device, the device's defaults are not in effect in the other.
     if key.section.hasPrefix("quorum.device"), addsOrRemovesDevice { return false }
+    if key.cmapKey == "quorum.wait_for_all" {
+      return waitsForAllAfterReload == QuorumSettings(new).isWaitingForAll
+    }
     guard let before = key.valueInEffect(change.old, in: old) else { return false }
     // Two different values can have the same text if they are not UTF-8. Comparing texts says
     // nothing about them, so they count as changed.
     if change.old?.text == change.new?.text { return false }
     return before == key.valueInEffect(change.new, in: new)
+  }
+
+  /// A daemon that has started without `wait_for_all` lets it follow `two_node` at each reload.
+  ///
+  /// Source: the daemon's `votequorum_readconfig`.
+  private var waitsForAllAfterReload: Bool {
+    let before = QuorumSettings(old)
+    let waitsNow = subject.cluster?.quorum?.hasWaitForAll ?? before.isWaitingForAll
+    let followsTwoNode = before.waitForAll == nil && waitsNow == before.twoNode
+    return followsTwoNode ? QuorumSettings(new).twoNode : waitsNow
   }
 
   private var addsOrRemovesDevice: Bool { (old.quorum.device == nil) != (new.quorum.device == nil) }

@@ -48,6 +48,7 @@ extension RuleID {
   package static let replicationLeft: RuleID = "replication-left"
   package static let rollbackNeedsQuorum: RuleID = "rollback-needs-quorum"
   package static let rollbackTooSlow: RuleID = "rollback-too-slow"
+  package static let secauthOverridden: RuleID = "secauth-overridden"
   package static let sbdNeedsTieBreaker: RuleID = "sbd-needs-tie-breaker"
   package static let splitBrain: RuleID = "split-brain"
   package static let splitResetsNodes: RuleID = "split-resets-nodes"

@@ -89,7 +89,7 @@ extension QuorumSettings {
   ///
   /// A node needs more than half of the votes that it expected at its start, or of a higher number.
   /// A device, a tie breaker and `two_node` follow other rules.
-  private var majorityRulesOutSplitBrain: Bool {
+  var majorityRulesOutSplitBrain: Bool {
     guard isVoting, !isTwoNodeInEffect, effectiveTieBreaker == .off, device == nil else {
       return false
     }

@@ -105,6 +105,9 @@ extension QuorumSettings {
     lastManStanding && !members.contains { $0.votes > 1 }
   }
 
+  /// True if the daemons never expect fewer votes than they once did, until all have stopped.
+  package var tracksExpectedVotes: Bool { expectedVotesTracking || allowDownscale }
+
   /// The tie breaker in effect.
   package var effectiveTieBreaker: AutoTieBreaker { isTieBreakerOdd ? .off : tieBreaker }
 

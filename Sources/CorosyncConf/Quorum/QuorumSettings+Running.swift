@@ -31,6 +31,25 @@ extension QuorumSettings {
     return settings
   }
 
+  /// Returns the keys whose values a daemon that has loaded these settings is seen not to use.
+  ///
+  /// Only a restart brings them into effect. For `expected_votes`, all nodes have to stop at once.
+  package func keysNotInUse(by daemon: ClusterState.QuorumState) -> [String] {
+    // With another `two_node`, the daemon has not loaded these settings.
+    guard isVoting, daemon.hasTwoNode ?? isTwoNodeInEffect == isTwoNodeInEffect else { return [] }
+    var keys: [String] = []
+    if daemon.hasWaitForAll == !isWaitingForAll { keys.append("quorum.wait_for_all") }
+    if daemon.hasTieBreaker == (effectiveTieBreaker == .off) {
+      keys.append("quorum.auto_tie_breaker")
+    }
+    if tracksExpectedVotes, daemon.expectedVotes > count.expectedVotes {
+      keys.append(Self.expectedVotesKey)
+    }
+    return keys
+  }
+
+  package static let expectedVotesKey = "quorum.expected_votes"
+
   /// Returns the names of the settings that would change if the daemons reloaded `file`.
   package func changesAtReload(of file: QuorumSettings) -> [String] {
     let loaded = file.withStartOptions(of: self)

@@ -137,6 +137,11 @@ struct QuorumSurveyor {
       }
   }
 
+  /// True if the nodes stay quorate when the quorum device fails.
+  var survivesDevice: Bool {
+    failure(NodeCountsByRole(counts: roles.map { _ in 0 }), losesDevice: true).isSurvived
+  }
+
   /// Returns the roles of which any one node can fail without a loss of quorum.
   func dispensableRoles() -> [QuorumRole] {
     let survived = roles.indices.filter { role in

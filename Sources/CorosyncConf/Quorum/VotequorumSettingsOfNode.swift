@@ -17,7 +17,7 @@ struct VotequorumSettingsOfNode: Sendable, Hashable {
   init(_ settings: QuorumSettings, places: [QuorumMember]? = nil, running: Votequorum? = nil) {
     waitsForAll = settings.isWaitingForAll
     allowsDownscale = settings.allowDownscale
-    tracksExpectedVotes = settings.expectedVotesTracking || settings.allowDownscale
+    tracksExpectedVotes = settings.tracksExpectedVotes
     twoNode = settings.isTwoNodeInEffect
     tieBreaker = settings.effectiveTieBreaker
     if case .nodes(let ids) = tieBreaker {

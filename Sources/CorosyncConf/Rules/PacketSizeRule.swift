@@ -1,4 +1,4 @@
-enum PacketSizeRule: Rule {
+enum PacketSizeRule: RanksHarm {
   static let ids: [RuleID] = ["netmtu-too-low", "netmtu-too-high", "window-too-large"]
   static let refusingIDs: [RuleID] = ["netmtu-too-low"]
   static let explanation = RuleExplanation(
@@ -25,6 +25,10 @@ enum PacketSizeRule: Rule {
         example: ExampleBuilder.udp("udpu") { $0.totem.append("window_size: 300") })
     default: explanation.about("A netmtu below 576 bytes.", example: explanation.example)
     }
+  }
+
+  static func harm(in subject: RuleSubject) -> Int64 {
+    -Int64(subject.totem.netMTU?.value ?? 0)
   }
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {

@@ -1,4 +1,4 @@
-enum PingTimeoutLowRule: Rule {
+enum PingTimeoutLowRule: RanksHarm {
   static let ids: [RuleID] = ["ping-timeout-low"]
   static let refusingIDs = ids
   static let explanation = RuleExplanation(
@@ -10,6 +10,10 @@ enum PingTimeoutLowRule: Rule {
     },
     fix: "Raise knet_ping_timeout or token, or lower knet_pong_count.",
     source: "totemknet.c totemknet_member_add; libknet links.c")
+
+  static func harm(in subject: RuleSubject) -> Int64 {
+    -subject.timers.pings.values.reduce(0) { $0 + min(Int64($1.timeout.rawValue), 200) }
+  }
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     guard subject.transport == .knet, TimerTooLowRule.check(subject).isEmpty else { return [] }

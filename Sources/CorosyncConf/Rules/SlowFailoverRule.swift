@@ -1,4 +1,4 @@
-enum SlowFailoverRule: Rule {
+enum SlowFailoverRule: RanksHarm {
   static let ids: [RuleID] = ["slow-failover"]
   static let refusingIDs = ids
   static let explanation = RuleExplanation(
@@ -12,6 +12,10 @@ enum SlowFailoverRule: Rule {
     },
     fix: "Keep knet_ping_timeout below the token timeout, or remove both ping timers.",
     source: "corosync.conf(5); libknet threads_heartbeat.c")
+
+  static func harm(in subject: RuleSubject) -> Int64 {
+    subject.timers.pings.values.reduce(0) { $0 + Int64($1.timeout.rawValue) }
+  }
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let isPassive = subject.totem.linkMode.map { $0.value == "passive" } ?? true

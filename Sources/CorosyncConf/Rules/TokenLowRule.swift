@@ -1,4 +1,4 @@
-enum TokenLowRule: Rule {
+enum TokenLowRule: RanksHarm {
   static let ids: [RuleID] = ["token-low"]
   static let refusingIDs = ids
   static let explanation = RuleExplanation(
@@ -8,6 +8,10 @@ enum TokenLowRule: Rule {
     example: ExampleBuilder.totem("token: 600", "token_coefficient: 0"),
     fix: "Set token to 1000 or more, or remove the key to get the default of 3000.",
     source: "corosync.conf(5)")
+
+  static func harm(in subject: RuleSubject) -> Int64 {
+    -Int64(subject.timers.token.rawValue)
+  }
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     guard let token = subject.totem.token, let message = message(token.value, subject.timers),

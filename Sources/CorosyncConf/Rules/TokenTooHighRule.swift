@@ -1,4 +1,4 @@
-enum TokenTooHighRule: Rule {
+enum TokenTooHighRule: RanksHarm {
   static let ids: [RuleID] = ["token-too-high"]
   static let refusingIDs = ids
   static let explanation = RuleExplanation(
@@ -11,6 +11,10 @@ enum TokenTooHighRule: Rule {
     example: ExampleBuilder.totem("token: 1800000000"),
     fix: "Set it to the time after which a node should be declared failed, in milliseconds.",
     source: "totemconfig.c totem_volatile_config_read; totemsrp.c reset_token_warning")
+
+  static func harm(in subject: RuleSubject) -> Int64 {
+    Int64(subject.timers.token.rawValue)
+  }
 
   static func check(_ subject: RuleSubject) -> [Diagnostic] {
     let timers = subject.timers

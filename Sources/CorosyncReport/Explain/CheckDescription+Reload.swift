@@ -150,9 +150,10 @@ extension CheckDescription {
     CheckDescription(
       .noNodeCanFail,
       """
-      The cluster survives the failure of any one node, and would not with the new votes or quorum \
-      options. Adding or removing a node, removing the quorum device and disabling two_node are \
-      accepted.
+      The failure of a node would cost quorum, and does not now. That counts the votes that the \
+      daemons still expect, and no vote of an added node whose machine is not ready. Removing a node, \
+      the quorum device or two_node may cost what the same number of nodes with one vote each would \
+      lose. The removal of offline nodes only gets a note.
       """),
     CheckDescription(
       .nodeIDChanged,
@@ -236,6 +237,12 @@ extension CheckDescription {
       """
       Diskless SBD is running, and the change results in two_node, or an even number of nodes with \
       neither a tie breaker nor a quorum device.
+      """),
+    CheckDescription(
+      .secauthOverridden,
+      """
+      The change sets secauth, but crypto_cipher takes precedence and says the opposite. To encrypt \
+      the traffic of a running cluster, use key renew.
       """),
     CheckDescription(
       .splitBrain,

@@ -1,4 +1,4 @@
-import CorosyncConf
+package import CorosyncConf
 
 /// The suppression comments of a file, and which of them have suppressed a finding.
 struct SuppressionList: Sendable {
@@ -57,10 +57,10 @@ struct SuppressionList: Sendable {
   /// Returns the findings about suppressions that name no rule, an unknown rule, or one that finds
   /// nothing.
   ///
-  /// Rules that did not run are left out: those between files, and those in `idle`.
+  /// Rules that did not run are left out: those between files, those of `doctor`, and those in `idle`.
   func complaints(idle: @autoclosure () -> Set<RuleID>, _ names: KnownRuleNames) -> [Diagnostic] {
     if suppressions.isEmpty { return [] }
-    let idle = idle().union(CrossFileRules.ids)
+    let idle = idle().union(CrossFileRules.ids).union([.twoNodeWithoutFencing])
     return suppressions.flatMap { complaints(about: $0, idle: idle, names) }
   }
 
@@ -95,5 +95,13 @@ struct SuppressionList: Sendable {
     _ range: Range<Int>, _ message: String, fixIts: [Diagnostic.FixIt] = []
   ) -> Diagnostic {
     Diagnostic(LintRules.unusedSuppression, .warning, at: range, message, fixIts: fixIts)
+  }
+}
+
+extension Document {
+  /// True if a comment suppresses the findings of a rule about a place in the file.
+  package func suppresses(_ rule: RuleID, at range: Range<Int>) -> Bool {
+    var suppressions = SuppressionList(self)
+    return suppressions.suppress(Diagnostic(rule, .warning, at: range, ""), in: self)
   }
 }

@@ -96,11 +96,12 @@ public struct EditRequest: Sendable {
 
   /// The checks that don't apply to the content of this request, or to the steps that lead to it.
   var waivedChecks: Set<CheckName> {
-    switch content {
-    case .copy, .restore: CheckName.preventive
-    case .operations, .candidate: undoesChange ? CheckName.preventive : []
-    }
+    if case .copy = content { return CheckName.preventive }
+    return isRestoring ? CheckName.waivedForRestore : []
   }
+
+  /// True if the request brings back settings that the cluster has had.
+  var isRestoring: Bool { if case .restore = content { true } else { undoesChange } }
 
   /// Returns the content that the request makes of a document; nil if its operations fail.
   func bytes(over document: Document, _ journal: Journal) throws(StoreError) -> [UInt8]? {

@@ -315,8 +315,7 @@ extension SafeEditor {
   /// Makes the checks of ``reload()``, and returns the change from what the cluster runs.
   package func checkReload() throws(SafeEditError) -> PreparedEdit? {
     context.awaitOwnPmxcfs()
-    let reload = ReloadWithoutChange(context: context)
-    return try reload.check().map(reload.reviewed)
+    return try ReloadWithoutChange(context: context).checkAndReview()
   }
 
   /// Waits until the nodes have completed an interrupted change of all nodes, or undone it.

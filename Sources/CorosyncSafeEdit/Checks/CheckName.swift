@@ -49,8 +49,14 @@ extension CheckName {
   /// The machine of an added node has a CIB that would replace the cluster's.
   static let foreignCIB: CheckName = "foreign-cib"
 
+  /// A node is left only with links on one NIC.
+  static let linksShareNIC: CheckName = "links-share-nic"
+
+  /// Pacemaker would wait for an added node whose machine is not ready.
+  static let nodeBlocksRecovery: CheckName = "node-blocks-recovery"
+
   /// `two_node` is enabled while Pacemaker has fencing disabled.
-  static let twoNodeWithoutFencing: CheckName = "two-node-without-fencing"
+  static let twoNodeWithoutFencing = CheckName(RuleID.twoNodeWithoutFencing)
 
   /// The absent nodes can be quorate without this partition.
   static let otherPartition = CheckName(rawValue: ExpectedVotesPreflight.otherPartition)

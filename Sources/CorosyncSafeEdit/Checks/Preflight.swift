@@ -173,9 +173,6 @@ extension Objection {
 }
 
 extension Configuration {
-  /// Returns the name of a node for messages: its name in the file, or its nodeid if it has none.
-  func label(of id: NodeID) -> String { node(id).map { escaped($0.label) } ?? "nodeid \(id)" }
-
   /// Returns the links on which another file gives a node another address.
   func links(movedIn other: Configuration) -> [LinkNumber] {
     let after = Dictionary(keepingFirst: other.nodes.map { ($0.id?.value, $0) })

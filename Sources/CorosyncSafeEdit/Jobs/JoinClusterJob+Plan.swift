@@ -175,7 +175,9 @@ extension JoinClusterJob {
     work.startsDevice = (plan.job as? JoinClusterJob)?.device != nil
     let result = settled.map { Configuration($0) } ?? wanted
     plan.shown = plan.shown.adding(
-      try context.review(from: live, to: result, in: state, besides: work))
+      try context.review(
+        from: live, to: result, in: state, besides: work,
+        judged: firstChange?.edit.plan.hazards ?? []))
     return plan
   }
 
@@ -248,7 +250,7 @@ extension JoinClusterJob {
     try context.requireSBD(
       on: enablesPacemaker ? context.outsiders : job.pacemakerMachines(context))
     if let file = documents.last.map({ Configuration($0) }) {
-      shown.warn(weaknessesOfNewMachines(in: file, context).map(\.message))
+      shown.warn(try checkNewLinks(in: file, joining: isNewCluster ? nil : cluster, context))
     }
     return JobPlan(job: job, shown: shown)
   }
@@ -287,15 +289,27 @@ extension JoinClusterJob {
     }
   }
 
-  private static func weaknessesOfNewMachines(in file: Configuration, _ context: JobContext)
-    -> [LinkWeakness]
-  {
+  /// Throws if a reboot or one cable would keep a new machine out, and no member; returns warnings.
+  ///
+  /// `cluster` is the file that the members run; nil for a new cluster.
+  private static func checkNewLinks(
+    in file: Configuration, joining cluster: Configuration?, _ context: JobContext
+  ) throws(StepFailure) -> [String] {
     let addresses = AddressTable(file.locations(in: nil, context.runner.machine.impatientResolver))
-    var endpoints: [NodeID: [LinkEndpoint]] = [:]
-    for machine in context.outsiders {
-      endpoints[machine.nodeID] = context[machine]?.endpoints(of: machine.nodeID, at: addresses)
+    func endpoints(of machines: [Participant]) -> LinkRisks.Endpoints {
+      var endpoints: LinkRisks.Endpoints = [:]
+      for machine in machines {
+        endpoints[machine.nodeID] = context[machine]?.endpoints(of: machine.nodeID, at: addresses)
+      }
+      return endpoints
     }
-    return LinkWeakness.all(of: endpoints, in: file, isOfProxmox: false, addressesOn: file.links)
+    let ofNewMachines = endpoints(of: context.outsiders)
+    try context.refuse(
+      LinkRisks(file: file, endpoints: ofNewMachines)
+        .objections(comparedTo: cluster) { endpoints(of: context.members) })
+    return LinkWeakness.all(
+      of: ofNewMachines, in: file, isOfProxmox: false, addressesOn: file.links
+    ).map(\.message)
   }
 }
 

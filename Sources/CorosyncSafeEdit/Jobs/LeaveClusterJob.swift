@@ -128,7 +128,9 @@ extension LeaveClusterJob {
       hasPacemaker: preflight.hasPacemaker)
     var work = WorkOfCaller()
     work.stopsRemovedNodes = true
-    let review = try context.review(from: live, to: Configuration(wanted), in: state, besides: work)
+    let review = try context.review(
+      from: live, to: Configuration(wanted), in: state, besides: work,
+      judged: change.edit.plan.hazards)
     return JobPlan(job: job, shown: job.shown.adding(review), change: change)
   }
 

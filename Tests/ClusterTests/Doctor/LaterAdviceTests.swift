@@ -46,7 +46,7 @@ import Testing
   @Test func anAddedNodeThatHasNeverRunMissesAChangeToo() throws {
     let lab = try LabCluster.withSSH()
     defer { lab.takeDown() }
-    try lab.require("corosync-edit node add cuatro --addr 10.10.0.4 --yes")
+    try lab.require("corosync-edit node add cuatro --addr 10.10.0.4 --votes 0 --yes")
     #expect(try !lab.edit("status").output.contains("old file"))
     try lab.require("corosync-edit set totem.token 4000 --force members --yes")
     try lab.require("corosync-edit status", prints: "cuatro may still have the old file")

@@ -27,7 +27,7 @@ struct DeviceRefusalTests {
     try lab.require("corosync-edit \(typo) --output \(LabCluster.candidate)")
     try lab.requireRefusal(of: "apply \(LabCluster.candidate) --owned --restart", by: check)
     try lab.requireRefusal(of: "qdevice set --port 5999 --force device-setting-pending", by: check)
-    try lab.requireRestores(afterForcing: check, typo)
+    try lab.requireRestores(afterForcing: check, typo, weakens: true)
 
     // A pair needs the vote, so a wrong host is refused during an outage of the device too.
     for node in Self.nodes { try lab.require("systemctl stop corosync-qdevice", on: node) }
@@ -48,7 +48,7 @@ struct DeviceRefusalTests {
     try lab.requireRefusalOnBothRoutes(of: Self.adding, by: "device-package-missing")
     try lab.require("rm -r /run/units/corosync-qdevice /etc/corosync/qdevice", on: "dos")
     try lab.requireRefusalOnBothRoutes(of: Self.adding, by: "device-certificates")
-    try lab.requireRestores(afterForcing: "device-certificates", Self.adding)
+    try lab.requireRestores(afterForcing: "device-certificates", Self.adding, weakens: true)
 
     let said = try lab.requireRefusal(of: Self.adding, by: "device-certificates")
     let advice = try #require(said.firstMatch(of: /corosync-edit qdevice setup.*/), "\(said)").0

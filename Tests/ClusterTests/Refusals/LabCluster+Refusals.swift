@@ -33,11 +33,12 @@ extension LabCluster {
       of: "apply \(Self.candidate) --owned --in-steps", by: check, sourceLocation: sourceLocation)
   }
 
-  /// Forces a change, and requires that `restore last` undoes it and redoes it without an override.
+  /// Forces a change, and requires that `restore last` undoes it without an override.
   ///
-  /// The second restore brings back the very content that the check refuses.
+  /// A second restore brings back the very content that the check refuses. That is accepted, unless
+  /// the change `weakens` the cluster.
   func requireRestores(
-    afterForcing check: String, _ command: String, redoes: Bool = true,
+    afterForcing check: String, _ command: String, weakens: Bool = false,
     sourceLocation: SourceLocation = #_sourceLocation
   ) throws {
     func file() throws -> String { unversioned(try require("cat /etc/corosync/corosync.conf")) }
@@ -46,8 +47,9 @@ extension LabCluster {
     #expect(try file() != before, sourceLocation: sourceLocation)
     try require("corosync-edit restore last --yes", sourceLocation: sourceLocation)
     #expect(try file() == before, sourceLocation: sourceLocation)
-    guard redoes else { return }
-    try require("corosync-edit restore last --dry-run", sourceLocation: sourceLocation)
+    try require(
+      "corosync-edit restore last --dry-run", status: weakens ? 1 : 0,
+      sourceLocation: sourceLocation)
   }
 
   /// Leaves neither the nodes nor the qnetd host with the certificate that the lab has made.

@@ -28,7 +28,7 @@ struct PacemakerRefusalTests {
 
     let enabling = "quorum set two_node=1"
     try lab.requireRefusalOnBothRoutes(of: enabling, by: Self.check)
-    try lab.requireRestores(afterForcing: Self.check, enabling)
+    try lab.requireRestores(afterForcing: Self.check, enabling, weakens: true)
 
     let said = try lab.requireRefusal(of: enabling, by: Self.check)
     let advice = try #require(said.firstMatch(of: /run: (crm_attribute.*)/), "\(said)").1
@@ -49,7 +49,7 @@ struct PacemakerRefusalTests {
     #expect(try !hasTwoNode(lab))
   }
 
-  @Test func withoutFencingASecondNodeGetsANote() throws {
+  @Test func withoutFencingASecondNodeThatIsNotThereGetsANote() throws {
     let lab = try LabCluster.withSSH(["--nodes", "1", "--pacemaker"])
     defer { lab.takeDown() }
     try disableFencing(in: lab)

@@ -18,7 +18,7 @@ import Testing
     try configure(network: 0, in: lab)
     let move = "link move 0 --network 10.10.1.0/24"
     try lab.requireRefusalOnBothRoutes(of: move, by: Self.check)
-    try lab.requireRestores(afterForcing: Self.check, move)
+    try lab.requireRestores(afterForcing: Self.check, move, weakens: true)
     try configure(network: 1, in: lab)
     try lab.require("corosync-edit \(move) --dry-run")
   }
@@ -29,7 +29,7 @@ import Testing
     try configure(network: 0, in: lab)
     try lab.require("corosync-edit link remove 1 --dry-run")
     try lab.requireRefusalOnBothRoutes(of: "link remove 0", by: Self.check)
-    try lab.requireRestores(afterForcing: Self.check, "link remove 0")
+    try lab.requireRestores(afterForcing: Self.check, "link remove 0", weakens: true)
 
     // A cluster that has the fault already can still be changed.
     try lab.require("corosync-edit link remove 0 --yes --force \(Self.check)")

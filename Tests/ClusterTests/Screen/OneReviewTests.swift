@@ -28,7 +28,7 @@ import Testing
     "link move 1 --network 10.10.2.0/24", "link move 0 --swap 1", "link remove 1",
     "node rename tres drei", "node rename drei tres", "quorum set --votes uno=2 --votes dos=2",
     "quorum set --votes uno=1 --votes dos=1",
-    "node add cuatro --addr 10.10.2.9", "node remove cuatro",
+    "node add cuatro --addr 10.10.2.9 --votes 0", "node remove cuatro",
     "quorum set wait_for_all=1",
     "qdevice add qnetd --algorithm lms --tls off", "qdevice set --keep-active off",
     "qdevice remove",
@@ -99,7 +99,11 @@ import Testing
   func underPacemakerAnAddedNodeIsWarnedOfItsCIB() throws {
     let lab = try LabCluster.withSSH(["--pacemaker"])
     defer { lab.takeDown() }
-    let added = try compareRoutes(of: "node add cuatro --addr 10.10.0.9", in: lab)
+    // With fencing or a vote, a machine that does not answer would be refused.
+    try lab.require(
+      "crm_attribute -n stonith-enabled -v false && "
+        + "until grep -q stonith-enabled /var/lib/pacemaker/cib/cib.xml; do sleep 0.2; done")
+    let added = try compareRoutes(of: "node add cuatro --addr 10.10.0.9 --votes 0", in: lab)
     #expect(added.preview.warnings.contains { $0.contains("CIB of its own") }, "\(added)")
     #expect(added.taskTexts.contains("/var/lib/pacemaker/cib"), "\(added)")
 
@@ -147,7 +151,11 @@ import Testing
     let add = "corosync-edit node add cuatro --addr 10.10.0.4 --yes"
     try lab.require(add, status: 1, prints: "pvecm add")
     try lab.require("cat /etc/pve/corosync.conf >\(Self.file); \(add) --file \(Self.file)")
-    let warnings = try reviewOfFile(in: lab).preview.warnings
+    try lab.requireRefusal(of: "apply \(Self.file) --owned", by: "no-node-can-fail")
+    let forced = try answer(
+      of: "corosync-edit apply \(Self.file) --owned --force no-node-can-fail --dry-run --json",
+      in: lab)
+    let warnings = forced.preview.warnings
     #expect(warnings.contains { $0.contains(/pvecm add.*no node can fail/) }, "\(warnings)")
   }
 

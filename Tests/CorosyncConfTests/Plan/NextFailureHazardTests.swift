@@ -4,6 +4,7 @@ import Testing
 /// Quorum settings that do harm only when a node fails or reboots.
 struct NextFailureHazardTests {
   private static let ffsplit = ["model: net", "votes: 1"]
+  private static let tracking = ["expected_votes_tracking: 1"]
 
   private func hazards(
     _ id: Hazard.ID, from old: PlanFile, to new: PlanFile, in cluster: SeenCluster? = nil
@@ -20,6 +21,11 @@ struct NextFailureHazardTests {
       quorumFile(2, ["two_node: 1"]), quorumFile(2, ["two_node: 1", "auto_tie_breaker: 1"]),
       "two_node=0"
     ),
+    (quorumFile(4, votes: [1: 2]), quorumFile(3, votes: [1: 2]), "first give n1 one vote"),
+    (quorumFile(4, ["expected_votes: 4"]), quorumFile(3, ["expected_votes: 4"]), "remove expected"),
+    (quorumFile(4, tracking), quorumFile(3, tracking), "unset quorum.expected_votes_tracking"),
+    (quorumFile(4, tracking), quorumFile(3), "unset quorum.expected_votes_tracking"),
+    (quorumFile(3), quorumFile(4, votes: [4: 3]), "keep the current votes"),
   ])
   func `the last spare vote is kept`(old: PlanFile, new: PlanFile, advice: String) {
     let found = hazards("no-node-can-fail", from: old, to: new)
@@ -38,6 +44,25 @@ struct NextFailureHazardTests {
     old: PlanFile, new: PlanFile
   ) {
     #expect(hazards("no-node-can-fail", from: old, to: new).isEmpty)
+  }
+
+  @Test func `a refusal names the node, and the removal of a lost one is only a note`() {
+    let (old, new) = (quorumFile(4, votes: [1: 2]), quorumFile(3, votes: [1: 2]))
+    let refusal = hazards("no-node-can-fail", from: old, to: new)
+    #expect(
+      refusal.map(\.message)
+        == ["if n1 fails, the others lose quorum: the cluster has 4 votes, and needs 3"])
+    let withoutIt = SeenCluster(joined: [1, 2, 3])
+    #expect(hazards("no-node-can-fail", from: old, to: new, in: withoutIt).map(\.kind) == [.notice])
+  }
+
+  @Test func `a removal does not count on a device that gives no vote`() {
+    let (old, new) = (quorumFile(4, device: Self.ffsplit), quorumFile(3, device: Self.ffsplit))
+    let quorum = ClusterState.QuorumState(
+      isQuorate: true, totalVotes: 4, expectedVotes: 5, quorum: 3, device: .missing)
+    let cluster = SeenCluster(joined: [1, 2, 3, 4], quorum: quorum)
+    #expect(hazards("no-node-can-fail", from: old, to: new).isEmpty)
+    #expect(hazards("no-node-can-fail", from: old, to: new, in: cluster).count == 1)
   }
 
   private func tieBreaker(_ count: UInt32 = 4, _ node: String? = nil) -> PlanFile {

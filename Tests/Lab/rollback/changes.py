@@ -68,7 +68,9 @@ TWO_NODE_PAIR = Layout(node_count=2, has_spare_machine=True)
 NODE_ADD_TO_TWO_NODE = replace(NODE_ADD, name="node-add-to-two-node", layout=TWO_NODE_PAIR)
 NODE_JOIN = Change("node-join", f"{NODE_ADD.command} --start", "nodeid", TWO_NODE_PAIR)
 # The fourth node is only listed.
-FOURTH_NODE_ADD = Change("fourth-node-add", "node add cuatro --addr 10.10.0.4", "nodeid")
+FOURTH_NODE_ADD = Change(
+    "fourth-node-add", "node add cuatro --addr 10.10.0.4 --force no-node-can-fail", "nodeid"
+)
 LINK_ADD_OF_THREE = replace(LINK_ADD, name="link-add-of-three", layout=Layout(networks=3))
 # A job, which replaces two_node with the device.
 DEVICE_SETUP = Change(

@@ -2,7 +2,7 @@
 ///
 /// The hazard has the name of the warning. Findings are counted by rule and key, not compared by
 /// message, so a mistake that the old file has too refuses nothing, even if its numbers change.
-/// The exception is a low token that becomes lower still.
+/// But a mistake in a value that the change sets refuses, unless that value has become better.
 enum AddedMistakeHazard: HazardRule {
   static let ids = RuleSet.standard.rules.flatMap { $0.refusingIDs }
 
@@ -14,10 +14,14 @@ enum AddedMistakeHazard: HazardRule {
     // Most files have no such finding, and then need neither the other rules nor the old file.
     guard rules.check(new).contains(where: { $0.rule.isAddedMistake }) else { return [] }
     let found = mistakes(in: new)
-    let known = mistakes(in: RuleSubject(subject.old, options: subject.options))
-      .filter { !isMadeWorse($0, subject) }
-    let knownByKind = Dictionary(grouping: known) { Kind(of: $0, in: subject.old.document) }
-    let foundByKind = Dictionary(grouping: found) { Kind(of: $0, in: subject.new.document) }
+    let old = RuleSubject(subject.old, options: subject.options)
+    let improved = Set(found.map(\.rule)).filter { isImproved($0, from: old, to: new) }
+    let knownByKind = Dictionary(grouping: mistakes(in: old)) {
+      Kind(of: $0, in: subject.old.document, withValue: !improved.contains($0.rule))
+    }
+    let foundByKind = Dictionary(grouping: found) {
+      Kind(of: $0, in: subject.new.document, withValue: !improved.contains($0.rule))
+    }
     let added = foundByKind.flatMap { kind, findings -> [Diagnostic] in
       let known = knownByKind[kind] ?? []
       return findings.count > known.count ? findings.separated(known: known).new : []
@@ -30,19 +34,21 @@ enum AddedMistakeHazard: HazardRule {
     let rule: RuleID
     let name: ArraySlice<UInt8>?
 
-    init(of finding: Diagnostic, in document: Document) {
+    /// The value, if the finding is about that and it counts.
+    let value: ArraySlice<UInt8>?
+
+    init(of finding: Diagnostic, in document: Document, withValue: Bool) {
+      let line = document.lineIndex(at: finding.range.lowerBound).map { document.lines[$0] }
       rule = finding.rule
-      name = document.lineIndex(at: finding.range.lowerBound).map {
-        document[document.lines[$0].name]
-      }
+      name = line.map { document[$0.name] }
+      value = withValue && line?.value == finding.range ? document[finding.range] : nil
     }
   }
 
-  /// True if the old mistake is a low token, and the change lowers it further.
-  private static func isMadeWorse(_ mistake: Diagnostic, _ subject: HazardSubject) -> Bool {
-    guard let old = subject.old.totem.token, let new = subject.new.totem.token else { return false }
-    return mistake.range == old.range && mistake.rule != SlowFailoverRule.id
-      && new.value < old.value
+  /// True if a rule can rank harmful values, and those of the new file are less harmful.
+  private static func isImproved(_ id: RuleID, from old: RuleSubject, to new: RuleSubject) -> Bool {
+    guard let rule = RuleSet.rule(id) as? any RanksHarm.Type else { return false }
+    return rule.harm(in: new) < rule.harm(in: old)
   }
 
   /// Returns the refusing warnings as `lint` reports them, without those that follow from others.

@@ -1,4 +1,4 @@
-/// A new `consensus` of less than a second.
+/// A `consensus` of less than a second that is new, or shorter than before.
 ///
 /// ``ConsensusTooLowRule`` only warns, because the timers of vendors' guides fall below its limit in
 /// larger clusters, and do no harm.
@@ -6,9 +6,8 @@ enum ConsensusTooShortHazard: HazardRule {
   static let ids: [Hazard.ID] = [.consensusTooShort]
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
-    guard let written = tooShort(in: subject.new), tooShort(in: subject.old) == nil else {
-      return []
-    }
+    guard let written = tooShort(in: subject.new) else { return [] }
+    if let former = tooShort(in: subject.old), written.value >= former.value { return [] }
     return [
       hazard(
         "with a consensus timeout of \(written.value), a busy node is expelled whenever the "

@@ -1,46 +1,71 @@
-/// Votes or quorum options with which the cluster no longer survives the failure of any one node.
+/// A failure that would cost quorum after the change, and does not now.
 ///
-/// Nothing shows until that node fails or reboots. A change that asks for less redundancy gets it:
-/// one of the nodes, the removal of the device, or switching `two_node` off.
-enum NoNodeCanFailHazard: HazardRule {
-  static let ids: [Hazard.ID] = [.noNodeCanFail]
+/// Nothing shows until that node fails or reboots. ``Resilience`` decides; this rule has the words.
+package enum NoNodeCanFailHazard: HazardRule {
+  package static let ids: [Hazard.ID] = [.noNodeCanFail]
 
-  static func hazards(of subject: HazardSubject) -> [Hazard] {
-    let old = QuorumSettings(subject.old)
-    let new = QuorumSettings(subject.new)
-    guard old != new, old.isVoting, subject.new.document.isWellFormed, new.startFaults.isEmpty,
-      !asksForLessRedundancy(from: old, to: new)
-    else { return [] }
+  package static func hazards(of subject: HazardSubject) -> [Hazard] {
+    guard subject.changesVoting else { return [] }
     // The rules about the device name the reason why it would not vote.
-    if new.deviceFault != nil, old.deviceFault == nil { return [] }
-    let effect = QuorumEffect(from: old, to: new)
-    guard let before = effect.before.survivedFailures, before > 0,
-      effect.after.survivedFailures == 0, effect.after.isExact
-    else { return [] }
-    let (advice, place) = cause(in: subject, new)
-    let votes = counted(effect.after.votes, "vote")
-    return [
-      hazard(
-        "the failure or reboot of a single node would cost quorum: the cluster has \(votes), and "
-          + "needs \(effect.after.quorum)",
-        advice: advice, at: place)
-    ]
+    let isDeviceBroken = QuorumSettings(subject.new).deviceFault != nil
+    if isDeviceBroken, QuorumSettings(subject.old).deviceFault == nil { return [] }
+    return [hazard(of: subject, without: [])].compactMap(\.self)
   }
 
-  private static func asksForLessRedundancy(from old: QuorumSettings, to new: QuorumSettings)
-    -> Bool
-  {
-    let changesNodes = old.hasNodeList && old.ids != new.ids
-    let removesDevice = old.device != nil && new.device == nil
-    let endsTwoNode = old.twoNode && !new.twoNode
-    return changesNodes || removesDevice || endsTwoNode
+  /// Returns the hazard if the machines of some added nodes are not there.
+  package static func hazard(of subject: HazardSubject, without absent: Set<NodeID>) -> Hazard? {
+    let now = subject.outlook
+    var withVote = now
+    withVote.hasDeviceVote = true
+    // A device that gives no vote now may come back, unless it is removed.
+    let mayGetVote = !now.hasDeviceVote && subject.new.quorum.device != nil
+    for before in mayGetVote ? [now, withVote] : [now] {
+      // Without a restart, another rule refuses a new tie breaker.
+      var after = before.loading(subject.new, restarting: true)
+      for node in absent { after.nodes[node]?.isThere = false }
+      if let hazard = hazard(from: before, to: after, subject) { return hazard }
+    }
+    return nil
   }
 
-  /// Returns the advice on the setting that most likely has this effect, with its place.
-  private static func cause(in subject: HazardSubject, _ new: QuorumSettings)
+  private static func hazard(
+    from before: ClusterOutlook, to after: ClusterOutlook, _ subject: HazardSubject
+  ) -> Hazard? {
+    let added = after.weaknesses(addedSince: before)
+    // Other rules report a cluster that has no quorum even without a failure.
+    guard let failure = added.failure(causing: .quorum, in: subject.new),
+      let verdict = after.runningCluster.verdicts.first, verdict.isQuorate
+    else { return nil }
+    let message =
+      if after.restartedCluster.hasQuorum {
+        "\(failure), the others lose quorum: the cluster has \(counted(verdict.votes, "vote")), "
+          + "and needs \(verdict.quorum)"
+      } else {
+        "after a restart of all nodes, the cluster gets no quorum"
+      }
+    let (advice, place) = cause(in: after, subject)
+    let kind: Hazard.Kind = subject.removesLostNodes ? .notice : .accepted
+    return Hazard(.noNodeCanFail, kind, message, advice: advice, at: place)
+  }
+
+  /// Returns the advice on what most likely has this effect, with its place.
+  private static func cause(in after: ClusterOutlook, _ subject: HazardSubject)
     -> (advice: String, place: Range<Int>?)
   {
-    let quorum = subject.new.quorum
+    let (new, quorum) = (after.startsWith, subject.new.quorum)
+    if !after.absentNodes.isEmpty {
+      return (subject.new.adviceToPrepare(after.absentNodes), nil)
+    }
+    if after.counting != after.runs {
+      let key = subject.old.quorum.allowDownscale?.value == true ? "allow_downscale" : nil
+      return (
+        "corosync goes on expecting the votes that it has tracked; first run: corosync-edit unset "
+          + "quorum.\(key ?? "expected_votes_tracking") --restart", nil
+      )
+    }
+    if new.device != nil, !after.hasDeviceVote {
+      return ("first restore the vote of the quorum device, or remove the device", nil)
+    }
     if new.twoNode, new.tieBreaker != .off {
       return (
         "auto_tie_breaker disables two_node; if only one of the nodes is to survive alone, as with "
@@ -50,13 +75,32 @@ enum NoNodeCanFailHazard: HazardRule {
     if let expected = quorum.expectedVotes, expected.value > new.count.votes {
       return ("remove expected_votes: corosync calculates it", expected.range)
     }
+    return causeInVotes(subject)
+  }
+
+  private static func causeInVotes(_ subject: HazardSubject) -> (advice: String, place: Range<Int>?)
+  {
     let oldNodes = subject.old.nodesByID
     let changed = subject.new.nodes.first { node in
-      node.voteCount != node.id.flatMap { oldNodes[$0.value] }?.voteCount
+      node.voteCount != (node.id.flatMap { oldNodes[$0.value] }?.voteCount ?? 1)
+    }
+    let unequal = subject.new.nodes.filter { $0.voteCount != 1 }
+    if changed == nil, subject.old.nodeIDs != subject.new.nodeIDs, let first = unequal.first {
+      return (
+        "first give \(list(unequal.map { escaped($0.label) })) one vote", first.votes?.range
+      )
     }
     return (
       "keep the current votes, or first add a node or a quorum device",
-      changed?.votes?.range ?? quorum.device?.votes?.range
+      changed?.votes?.range ?? subject.new.quorum.device?.votes?.range
     )
+  }
+}
+
+extension Configuration {
+  /// Returns the advice for added nodes whose machines are not ready.
+  package func adviceToPrepare(_ nodes: [NodeID]) -> String {
+    let names = list(nodes.map(label(of:)))
+    return "first boot \(names), with corosync installed and with the addresses of the file"
   }
 }

@@ -111,6 +111,7 @@ package struct LintHazardDescription: Sendable {
       fix: "Make the change with \"corosync-edit apply FILE --restart\"."),
     LintHazardDescription(id: .noNodeCanFail, section: "quorum", fix: namedSetting),
     LintHazardDescription(id: .consensusTooShort, section: "totem", fix: namedSetting),
+    LintHazardDescription(id: .secauthOverridden, section: "totem", fix: namedSetting),
     LintHazardDescription(id: .keyNotRead, section: "totem", fix: namedSetting),
     LintHazardDescription(id: .loadTest, section: "pload", fix: namedSetting),
     LintHazardDescription(id: .linkAddressUnusable, section: "nodelist", fix: namedSetting),

@@ -158,7 +158,8 @@ struct TemplateChange {
   private static func inputs(of rule: RuleID) -> [String] {
     switch rule {
     case .linkPortChanged, .linkTransportChanged: linkPaths
-    case .encryptionSwitchedOn, .encryptionSwitchedOff, .cipherSwitchedAlone, .hashWithoutCipher:
+    case .encryptionSwitchedOn, .encryptionSwitchedOff, .cipherSwitchedAlone, .hashWithoutCipher,
+      .secauthOverridden:
       cryptoPaths
     case .deviceSettingPending:
       ["host", "port", "algorithm", "tie_breaker"].map { "quorum.device.net.\($0)" }

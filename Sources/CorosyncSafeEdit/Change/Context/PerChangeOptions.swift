@@ -41,6 +41,6 @@ extension PerChangeOptions {
     checks.waive(role.waivedChecks)
     acceptsDifferentFiles = options.unifiesFiles
     // A node may have a file that its daemon has not loaded yet. Such a file is replaced too.
-    if acceptsDifferentFiles { checks.waive(CheckName.waivedForSync.union([.version])) }
+    if acceptsDifferentFiles { checks.waive([.version]) }
   }
 }

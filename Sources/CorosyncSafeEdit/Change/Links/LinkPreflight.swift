@@ -9,7 +9,7 @@ struct LinkPreflight: UsesEditContext {
     var links: [LinkReport] = []
     var warnings: [String] = []
 
-    /// The objections of the ``LastingAddressCheck``, on which the caller decides.
+    /// The objections of the ``LinkRisks``, on which the caller decides.
     var risks: [Objection] = []
   }
 
@@ -17,7 +17,8 @@ struct LinkPreflight: UsesEditContext {
 
   let context: EditContext
 
-  /// The new configuration.
+  /// The configurations before and after the change.
+  private let live: Configuration
   private let file: Configuration
   private let addressesInUse: AddressTable
 
@@ -43,6 +44,7 @@ struct LinkPreflight: UsesEditContext {
     if isStepOfSeries { return nil }
     guard let state, !context.perChange.checks.alreadyChecked.contains(.links) else { return nil }
     self.context = context
+    self.live = live
     self.file = file
     addressesInUse = state.addressesInUse
     let resolver = context.options.host?.resolver
@@ -78,14 +80,25 @@ struct LinkPreflight: UsesEditContext {
 
   /// Runs the checks; throws if one refuses the change.
   func run(on nodes: ProbingNodes) throws(SafeEditError) -> Findings {
-    let addresses = links?.finalAddresses ?? remainingAddresses
-    let endpoints = try nodes.endpoints(at: addresses)
+    let endpoints = try nodes.endpoints(at: finalAddresses)
     var findings = try test(on: nodes, endpoints)
-    let check = LastingAddressCheck(file: file, endpoints: endpoints)
-    if check.hasNodeAtRisk {
-      findings.risks = check.objections(comparedTo: try nodes.endpoints(at: addressesInUse))
-    }
+    findings.risks = try risks(on: nodes, endpoints)
     return findings
+  }
+
+  /// Returns only the ``Findings/risks``, which need no packets.
+  func risks(on nodes: ProbingNodes) throws(SafeEditError) -> [Objection] {
+    try risks(on: nodes, nodes.endpoints(at: finalAddresses))
+  }
+
+  private var finalAddresses: AddressTable? { links?.finalAddresses ?? remainingAddresses }
+
+  private func risks(on nodes: ProbingNodes, _ endpoints: Endpoints) throws(SafeEditError)
+    -> [Objection]
+  {
+    try LinkRisks(file: file, endpoints: endpoints).objections(comparedTo: live) {
+      () throws(SafeEditError) in try nodes.endpoints(at: addressesInUse)
+    }
   }
 
   private func test(on nodes: ProbingNodes, _ endpoints: Endpoints) throws(SafeEditError)

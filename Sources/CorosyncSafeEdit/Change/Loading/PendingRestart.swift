@@ -36,6 +36,11 @@ extension ReadsLocalNode {
     return try pendingRestart(of: file, in: map)
   }
 
+  /// Returns the file with the values that this node's daemon uses; nil if none is known to differ.
+  func fileWithValuesInUse() -> Configuration? {
+    (try? pendingRestart())?.formerFile.map { configuration(Array($0)) }
+  }
+
   /// Like ``pendingRestart()``, but nil only if the journal shows that no restart is needed.
   func possiblyPendingRestart() throws(SafeEditError) -> PendingRestart? {
     guard cluster != nil else { return nil }
@@ -84,6 +89,7 @@ extension ReadsLocalNode {
     if file.compressionModel == nil, entries.contains(where: hadCompression) {
       keys.insert(PendingRestart.compressionKey)
     }
+    keys.formUnion(quorumKeysNotInUse(of: file))
     guard !keys.isEmpty else { return nil }
 
     // The file with the values in use is the file without the changes that wait for the restart.
@@ -97,10 +103,22 @@ extension ReadsLocalNode {
     } else {
       former = try? file.document.undoing(changes.values)
     }
-    let needsAllStopped = [sinceStart, fromMap].contains { $0?.restart?.manner == .allStopped }
+    // A node that restarts alone takes the tracked votes over from the others.
+    let needsAllStopped =
+      keys.contains(QuorumSettings.expectedVotesKey)
+      || [sinceStart, fromMap].contains { $0?.restart?.manner == .allStopped }
     return PendingRestart(
       keys: keys.sorted(), needsAllStopped: needsAllStopped,
       formerFile: former.map { Data($0.bytes) })
+  }
+
+  /// Returns the quorum options that votequorum reports otherwise than a loaded file has them.
+  private func quorumKeysNotInUse(of file: Configuration) -> [String] {
+    // The caller has just read the map, and reports a daemon that does not answer.
+    guard let state = try? cluster?.state(within: localNode.timeLimit), let quorum = state.quorum,
+      state.loadedVersion ?? 0 == file.version
+    else { return [] }
+    return QuorumSettings(file).keysNotInUse(by: quorum)
   }
 
   /// Returns the changes of the file since the daemon started, the latest first.

@@ -3,13 +3,23 @@ import CorosyncStore
 
 /// Makes all members load files that no change of this program has written.
 struct ReloadWithoutChange: UsesEditContext {
+  /// The change from the running configuration to the file.
+  struct Checked {
+    let edit: PreparedEdit
+
+    /// The file that the members run, if that shows that none of them has run the new one.
+    let replaced: Configuration?
+  }
+
   let context: EditContext
 
   /// Reloads and verifies; returns nil if no running daemon uses the file.
   ///
   /// With `showingPlan`, the observer is shown the change before the reload, or is asked.
   func run(showingPlan: Bool) throws(SafeEditError) -> ReloadOutcome? {
-    guard let cluster, let edit = try showingPlan ? confirmedReload() : check() else { return nil }
+    guard let cluster, let edit = try showingPlan ? confirmedReload() : check()?.edit else {
+      return nil
+    }
     if options.isDryRun {
       return ReloadOutcome(of: edit, reasons: ["a dry run makes no reload"], state: edit.state)
     }
@@ -31,7 +41,7 @@ struct ReloadWithoutChange: UsesEditContext {
   private func confirmedReload() throws(SafeEditError) -> PreparedEdit? {
     var confirmed: PreparedEdit?
     for _ in 1...ChangeAttempt.limit {
-      guard let edit = try check().map(reviewed) else { return nil }
+      guard let edit = try checkAndReview() else { return nil }
       if options.isDryRun {
         observer.report(.planned(edit.preview))
         return edit
@@ -49,11 +59,15 @@ struct ReloadWithoutChange: UsesEditContext {
     throw .clusterChanged
   }
 
-  /// Returns the result of ``check()`` with what its plan needs; a review never refuses a reload.
-  func reviewed(_ edit: PreparedEdit) -> PreparedEdit {
-    var edit = edit
-    let change = ReviewedChange(edit, besides: WorkOfCaller(), context)
-    var review = ChangeReview(of: change).withoutRefusal
+  /// Returns the result of ``check()`` with what its plan needs; throws if a new change is refused.
+  func checkAndReview() throws(SafeEditError) -> PreparedEdit? {
+    guard let checked = try check() else { return nil }
+    var edit = checked.edit
+    var change = ReviewedChange(edit, over: checked.replaced, besides: WorkOfCaller(), context)
+    change.isOnlyReloaded = true
+    let meaning = ChangeReview(of: change).adding(ChangeReview(objections: edit.checks.risks))
+    if checked.replaced != nil { try meaning.refuseObjections(except: perChange.forced) }
+    var review = meaning.withoutRefusal
     if options.reach != nil, edit.preflight.contains(where: { $0.check == .members }) {
       review.notes.append("a node whose corosync is stopped gets the file afterwards, if it can")
     }
@@ -91,7 +105,7 @@ struct ReloadWithoutChange: UsesEditContext {
   }
 
   /// Returns the change from the running configuration to the file; throws if it is refused.
-  func check() throws(SafeEditError) -> PreparedEdit? {
+  func check() throws(SafeEditError) -> Checked? {
     guard let before = try clusterState() else { return nil }
     if let (group, _) = try context.members.connect(in: before) {
       // This waits for unfinished changes, and throws if the members have different files.
@@ -131,9 +145,19 @@ struct ReloadWithoutChange: UsesEditContext {
     warnings += QuorumDip.warnings(through: [loaded, configuration], in: before)
     warnings += try checkMachines(
       for: edit, loading: configuration, over: loaded, from: before.localNode)
-    edit.checks = NodeChecks(warnings: warnings)
+    edit.checks = NodeChecks(warnings: warnings, risks: try risksOfLinks(in: edit))
     edit.pendingKeys = context.restartForecast.keys(after: edit)
-    return edit
+    let isNew = runningFile?.isNew(configuration) == true
+    return Checked(edit: edit, replaced: isNew ? runningFile?.configuration : nil)
+  }
+
+  /// Returns the objections of ``LinkRisks``, for which all members are asked if they can be.
+  private func risksOfLinks(in edit: PreparedEdit) throws(SafeEditError) -> [Objection] {
+    guard let links = LinkPreflight(of: edit, context), let state = edit.state,
+      let machine = localNode.setup.machine
+    else { return [] }
+    let group = try context.members.connect(in: state)?.group
+    return try links.risks(on: group.map { .members($0) } ?? .thisNode(state.localNode, machine))
   }
 
   /// Checks the name lookups, hosts and links of the members; returns warnings.

@@ -65,8 +65,9 @@ struct ObservedMembers: UsesEditContext {
       return plan.warning(try checkNameLookups(for: plan, loading: []))
     }
     if plan.phases.contains(.reload) {
-      let check = try reloader.check()
+      let check = try reloader.check()?.edit
       plan.edit.pendingKeys = check?.pendingKeys
+      plan.checks.risks = check?.checks.risks ?? []
       return plan.warning(check?.checks.warnings ?? [])
     }
 

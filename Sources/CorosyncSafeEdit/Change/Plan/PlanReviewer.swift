@@ -10,6 +10,9 @@ struct PlanReviewer: UsesEditContext {
     /// The warnings about the pmxcfs of the members, one clause each.
     let warningsOfMembers: [String]
     let deviceStart: ChangeReview.DeviceStart?
+
+    /// False if the change only lets nodes catch up, so that its meaning does not refuse it.
+    let isNew: Bool
   }
 
   let context: EditContext
@@ -24,27 +27,30 @@ struct PlanReviewer: UsesEditContext {
 
   /// Throws if the meaning of a change refuses it, or if the members are in no state for new work.
   func review(_ plan: ChangePlan, in situation: Situation) throws(SafeEditError) -> Review {
+    let isNew = situation.isNew && !isOfRenumbering && !isCopy
     let warningOfAge = try checkAge(of: situation.request, in: plan)
-    var meaning = try reviewMeaning(of: plan)
+    var meaning = try reviewMeaning(of: plan, isNew: isNew)
     meaning.shown.warn([warningOfAge].compactMap(\.self))
     return Review(
       shown: meaning.shown, warningsOfMembers: try checkMembers(for: plan),
-      deviceStart: meaning.deviceStart)
+      deviceStart: meaning.deviceStart, isNew: isNew)
   }
 
   /// Returns a checked plan as the observer gets it; throws if a risk refuses it.
   func completing(_ checked: ChangePlan, _ review: Review) throws(SafeEditError) -> ChangePlan {
-    var plan = checked.warning(try checkRisks(of: checked))
+    var plan = checked.warning(try checkRisks(of: checked, isNew: review.isNew))
     if plan.changesFile { plan.deviceStart = review.deviceStart }
     plan.completeEdit(with: presentation(of: plan, review), confirmWithin: perChange.confirmWithin)
     return plan
   }
 
   /// Throws if the nodes' checks of a plan have found a risk that refuses it; returns warnings.
-  private func checkRisks(of plan: ChangePlan) throws(SafeEditError) -> [String] {
+  private func checkRisks(of plan: ChangePlan, isNew: Bool) throws(SafeEditError) -> [String] {
     guard plan.changesFile else { return [] }
-    if isLoaded, isNewChange(plan) {
-      let ofRollback = SharedFileRollbackCheck(localNode: localNode).objection(to: plan.edit)
+    if isLoaded, isNew {
+      let ofRollback =
+        writesOwnContent(plan)
+        ? SharedFileRollbackCheck(localNode: localNode).objection(to: plan.edit) : nil
       try ChangeReview(objections: plan.checks.risks + [ofRollback].compactMap(\.self))
         .refuseObjections(except: perChange.forced)
     }
@@ -69,9 +75,10 @@ struct PlanReviewer: UsesEditContext {
   }
 
   /// Returns the review of a change that it does not refuse, with its objections as warnings.
-  private func reviewMeaning(of plan: ChangePlan) throws(SafeEditError) -> ChangeReview {
-    // The copy of another node's file only catches up with changes that the cluster has made.
-    if case .copy = request.content {
+  private func reviewMeaning(of plan: ChangePlan, isNew: Bool) throws(SafeEditError)
+    -> ChangeReview
+  {
+    if isCopy {
       var shown = ShownPlan()
       shown.notes = notesOfCopy
       return ChangeReview(shown: shown)
@@ -79,12 +86,12 @@ struct PlanReviewer: UsesEditContext {
     guard plan.changesFile else { return ChangeReview() }
     var change = ReviewedChange(plan.edit, besides: request.work, context)
     change.restartsCorosync = methods.contains(.restart)
-    change.isRestoring = isRestoring
+    change.isRestoring = request.isRestoring
     change.mayStartDevice = isLoaded && !isOfRenumbering
     // The nodes of a machine's first file are not added to a cluster, nor is the example's removed.
     let isFirstFile = plan.edit.isForNextStart && plan.edit.live.isExample
     let review = isFirstFile ? DeviceReview(change).review : ChangeReview(of: change)
-    if isLoaded, !onlyCatchesUp(plan) {
+    if isLoaded, isNew {
       try review.refuseObjections(except: perChange.forced.union(request.waivedChecks))
     }
     var shown = review.withoutRefusal
@@ -103,23 +110,22 @@ struct PlanReviewer: UsesEditContext {
       let sign = OutdatedBaseCheck(localNode: localNode)
         .signOfAge(in: configuration(bytes), plan.edit.live, plan.edit.snapshot)
     else { return nil }
-    guard isNewChange(plan), !perChange.forced.contains(.base) else { return sign.reason }
+    guard writesOwnContent(plan), !perChange.forced.contains(.base) else { return sign.reason }
     throw .staleCandidate(base: sign.base, live: plan.edit.snapshot, reason: sign.reason)
   }
 
   /// True if a running cluster loads the new file.
   private var isLoaded: Bool { cluster != nil && !role.isPreview }
 
-  /// True if the request brings back a content that the cluster has or had.
-  private var isRestoring: Bool { request.waivedChecks.isSuperset(of: CheckName.preventive) }
+  /// The copy of another node's file only catches up with changes that the cluster has made.
+  private var isCopy: Bool { if case .copy = request.content { true } else { false } }
 
-  /// True if a plan brings the nodes together, or only loads what the file has already.
-  private func onlyCatchesUp(_ plan: ChangePlan) -> Bool {
-    isOfRenumbering || options.unifiesFiles || plan.phases.contains(.reload)
+  /// True if a plan writes a content that is neither in the journal nor on a node.
+  private func writesOwnContent(_ plan: ChangePlan) -> Bool {
+    let isOnNode =
+      isCopy || isOfRenumbering || options.unifiesFiles || plan.phases.contains(.reload)
+    return !isOnNode && !request.isRestoring
   }
-
-  /// True if the checks that prevent a mistake apply to a plan.
-  private func isNewChange(_ plan: ChangePlan) -> Bool { !isRestoring && !onlyCatchesUp(plan) }
 
   /// Throws if the pmxcfs of a Proxmox VE member is in no state for a change; returns warnings.
   private func checkMembers(for plan: ChangePlan) throws(SafeEditError) -> [String] {

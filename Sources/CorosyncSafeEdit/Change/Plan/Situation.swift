@@ -46,6 +46,9 @@ struct Situation {
   /// True if the members may have different files, which the change all replaces.
   var filesMayDiffer = false
 
+  /// False if members may run the new content already, so that the change only lets others catch up.
+  var isNew = true
+
   /// What the user should know even if there is nothing to do, one clause each.
   var warnings: [String] = []
 }

@@ -31,12 +31,12 @@ struct SituationReader: UsesEditContext {
   ///
   /// Throws if the new content can't be made, or if an edit by hand is in its way.
   func read(_ scope: ChangeAttempt.Scope) throws(SafeEditError) -> Reading? {
-    var unreachable: [UnreachableNode] = []
-    if scope != .file {
-      let found = try finder.search(asksAll: scope == .allMembers)
-      if let running = found.running { return try read(from: running) }
-      unreachable = found.unreachable
-    }
+    var found = RunningFileFinder.SearchResult()
+    if scope != .file { found = try finder.search(asksAll: scope == .allMembers) }
+    if let running = found.running { return try read(from: running) }
+    // Without evidence of which file runs, none that a node has is new.
+    let isNew = !options.unifiesFiles || found.haveOneFile
+    let context = isNew ? context : context.waiving(CheckName.waivedForSync)
     let obstacle = try Commit.obstacle(in: context)
     // On Proxmox VE, a local copy that differs may be an edit by hand, which all members are asked
     // about.
@@ -48,8 +48,9 @@ struct SituationReader: UsesEditContext {
     let result = Result { () throws(SafeEditError) in try readFile(for: commit) }
     if scope == .thisNode, suggestsOtherFile(result) { return nil }
     var situation = try result.get()
+    situation.isNew = isNew && situation.work != .reload
     if situation.work == .nothing {
-      situation.warnings += unreachable.map { node in
+      situation.warnings += found.unreachable.map { node in
         "the file of \(escaped(node.label)) was not compared: \(node.failure)"
       }
     }
@@ -141,7 +142,7 @@ extension SituationReader {
     let planning = context.planning(from: transition.base)
     var perChange = PerChangeOptions(planning.options, role: role)
     perChange.checks.waive(transition.request.waivedChecks)
-    if options.unifiesFiles { perChange.checks.waive(CheckName.waivedForSync) }
+    if !isNew(besides: transition.running) { perChange.checks.waive(CheckName.waivedForSync) }
     perChange.usedVersion = transition.usedVersion
     // A change that only supplies missing settings keeps the `config_version`, so an offline node
     // can still rejoin with its file.
@@ -149,6 +150,12 @@ extension SituationReader {
       perChange.checks.waive([.members])
     }
     return ChangePreparation(context: planning.with(perChange))
+  }
+
+  /// False if the request gives all nodes a file that a member runs.
+  private func isNew(besides running: RunningFile) -> Bool {
+    guard options.unifiesFiles, case .candidate(let bytes, _) = request.content else { return true }
+    return running.isNew(configuration(bytes))
   }
 
   /// Returns the situation of a change from the running file; throws if an edit is in its way.
@@ -173,7 +180,9 @@ extension SituationReader {
     var rebuildWarnings = running.reconstruction?.warnings ?? []
     if let warningOfCompletion { rebuildWarnings.append(warningOfCompletion) }
     edit.handEdits = HandEdits(replaced: transition.replaced, rebuildWarnings: rebuildWarnings)
-    return Situation(request: transition.request, edit: edit, transition: transition)
+    return Situation(
+      request: transition.request, edit: edit, transition: transition,
+      isNew: isNew(besides: running))
   }
 
   /// Returns what `--force version` would do to the edits; nil if the change would be refused.

@@ -43,6 +43,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
       options: ruleOptions)
     subject.disputedNodes = disputedNodes
     subject.setsKeysByPath = setsKeysByPath
+    if hostOfDaemon != nil, subject.changesVoting { subject.started = fileWithValuesInUse() }
     subject.runningDeviceTimeout = hostOfDaemon?.runningDeviceTimeout(for: subject)
     subject.changesOnlySharedFile = store.backend.distributes && !members.changesAllNodes(state)
     let plan = Plan(subject, rules: hazardRules)
@@ -56,7 +57,8 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     let unreadable = mustBeReadable ? unreadableForProxmox(new, old, over: live) : []
     let objections = Objections(
       findings: errors.filter { !$0.isUnreadableForProxmox } + unreadable,
-      hazards: avoidableHazards(of: plan, subject, isWritten).filter { isRefused($0, state) },
+      hazards: avoidableHazards(of: plan, subject, isChange: isWritten || running != nil)
+        .filter { isRefused($0, state) },
       preflight: preflight.filter { !accepting.contains($0.check) && !isOverridden($0) })
     return PreparedEdit(
       path: store.file.path.string, snapshot: snapshot, live: live, candidate: candidate,
@@ -167,13 +169,14 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   }
 
   /// Returns the hazards that a refusal would prevent.
-  private func avoidableHazards(of plan: Plan, _ subject: HazardSubject, _ isWritten: Bool)
+  ///
+  /// `isChange` is false for the reload of a file with which the daemons may have started.
+  private func avoidableHazards(of plan: Plan, _ subject: HazardSubject, isChange: Bool)
     -> [Hazard]
   {
     // Without a daemon there is no reload.
     if cluster == nil { return hazardRules.ofStart.hazards(of: resolvingDeviceHost(in: subject)) }
-    // A node that reboots reads the file that is on its disk, whether the others have loaded it or not.
-    if isWritten { return plan.hazards }
+    if isChange { return plan.hazards }
     return plan.hazards.filter { $0.remedy != .restart && $0.id != .deviceSettingPending }
   }
 

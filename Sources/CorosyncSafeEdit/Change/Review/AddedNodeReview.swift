@@ -6,9 +6,13 @@ struct AddedNodeReview {
   private typealias Tasks = ShownPlan.Tasks
 
   private let change: ReviewedChange
+  private let machines: AddedMachines
   private var file: Configuration { change.new }
 
-  init(_ change: ReviewedChange) { self.change = change }
+  init(_ change: ReviewedChange, _ machines: AddedMachines) {
+    self.change = change
+    self.machines = machines
+  }
 
   var review: ChangeReview {
     var review = ChangeReview()
@@ -55,8 +59,8 @@ extension AddedNodeReview {
   private func reviewOfCIBs(on nodes: [Node]) -> ChangeReview {
     var review = ChangeReview()
     if change.isLoaded, let own = change.pacemakerOfCluster()?.version {
-      review.objections = zip(nodes, machines(of: nodes)).compactMap { node, machine in
-        machine.flatMap { objection(toCIBOn: $0, of: node, besides: own) }
+      review.objections = nodes.compactMap { node in
+        machines.state(of: node).flatMap { objection(toCIBOn: $0, of: node, besides: own) }
       }
     }
     let others = nodes.map(\.label).filter { !review.objections.map(\.node).contains($0) }
@@ -66,13 +70,6 @@ extension AddedNodeReview {
         + "the cluster's with all resources; put it aside before Pacemaker starts there"
     ])
     return review
-  }
-
-  /// Returns the state of each node's machine; nil for one that can't be asked.
-  private func machines(of nodes: [Node]) -> [MachineState?] {
-    if let newcomer = change.work.newcomer { return [newcomer.report] }
-    guard let reach = change.reach else { return [] }
-    return reach.reports(of: nodes.map { reach.destination(of: $0) }).map { try? $0.get() }
   }
 
   private func objection(toCIBOn machine: MachineState, of node: Node, besides own: CIBVersion)
@@ -100,8 +97,8 @@ extension AddedNodeReview {
   /// `node add` has an option of its own that starts a machine.
   private func blankMachines(among nodes: [Node]) -> [String] {
     guard change.isLoaded, change.work.newcomer == nil else { return [] }
-    return zip(nodes, machines(of: nodes)).compactMap { node, machine in
-      guard let machine, machine.hasCorosync, machine.fileFault == nil,
+    return nodes.compactMap { node in
+      guard let machine = machines.state(of: node), machine.hasCorosync, machine.fileFault == nil,
         machine.configuration?.describesCluster != true, isName(node.label, of: machine.hostName)
       else { return nil }
       return node.label

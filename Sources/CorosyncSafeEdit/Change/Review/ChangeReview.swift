@@ -32,10 +32,11 @@ struct ChangeReview {
 
 extension ChangeReview {
   init(of change: ReviewedChange) {
+    let added = AddedMachines(of: change)
     let parts = [
-      AddedNodeReview(change).review, RemovedNodeReview(change).review,
+      AddedNodeReview(change, added).review, RemovedNodeReview(change).review,
       RenamedNodeReview(change).review, DeviceReview(change).review, MovedLinkReview(change).review,
-      TwoNodeReview(change).review, RenamedClusterReview(change).review,
+      ResilienceReview(change, added).review, RenamedClusterReview(change).review,
     ]
     self = parts.reduce(ChangeReview()) { $0.adding($1) }
     shown.afterwards.removeAll(where: \.items.isEmpty)

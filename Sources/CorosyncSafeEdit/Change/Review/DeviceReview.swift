@@ -33,12 +33,12 @@ extension DeviceReview {
     let readiness = DeviceReadiness.ask(about: change)
     var review = reviewOfSetup(of: device, replacing: nil, readiness)
     let hasFaults = !review.objections.isEmpty || !review.shown.warnings.isEmpty
-    if change.mayStartDevice, change.files() != nil, !hasFaults {
+    if change.mayStartDevice || change.isOnlyReloaded, change.files() != nil, !hasFaults {
       guard let obstacle = obstacleToStart(of: device, readiness) else {
         let start: ChangeReview.DeviceStart = runsOptionAgainstDevice ? .afterRestart : .atOnce
         return ChangeReview(shown: planOfStart(readiness), deviceStart: start)
       }
-      if let cost = costOfMissingVote { review.objections = [obstacle.risking(cost)] }
+      if let cost = lossWithoutVote { review.objections = [obstacle.risking(cost)] }
     }
     review.shown.prerequisites = prerequisites(of: device, readiness)
     review.shown.afterwards = tasksToStart(device)
@@ -61,6 +61,11 @@ extension DeviceReview {
         forcedBy: DevicePreflight.CheckID.notStarted,
         "the cluster needs the vote of the device, but corosync-qdevice can't be started: \(reason)",
         advice: advice)
+    }
+    if change.isOnlyReloaded {
+      return objection(
+        "a reload starts no service",
+        advice: "apply the file instead: \(here: "corosync-edit apply \(change.path)")")
     }
     guard change.endsOnAllNodes, change.reach != nil, let state = change.state else {
       return objection(
@@ -114,7 +119,7 @@ extension DeviceReview {
       review.shown.warn(["could not check that corosync accepts a quorum device: \(error)"])
     }
     faults.removeAll(where: isCuredByRestart)
-    if let cost = costOfMissingVote {
+    if let cost = lossWithoutVote {
       review.objections = faults.map { $0.risking(cost) }
     } else {
       review.shown.warn(faults.map(\.headline))
@@ -164,14 +169,20 @@ extension DeviceReview {
   /// What a device without a vote would cost, as one clause; nil if its faults are only warnings.
   ///
   /// Tools write the file before they set the device up, which is fine if the cluster can do without it.
-  private var costOfMissingVote: String? {
-    if change.old.quorum.device != nil, change.state?.hasDeviceVote == true {
+  private var lossWithoutVote: String? {
+    let before = change.subject.outlook
+    var voting = before.loading(change.new, restarting: true)
+    voting.hasDeviceVote = true
+    var silent = voting
+    silent.hasDeviceVote = false
+    // A new file has to do what it says, but one that the cluster has run must only be no worse.
+    let failure = silent.weaknesses(addedSince: change.isRestoring ? before : voting)
+      .failure(causing: .quorum, in: change.new)
+    let hasVote = change.old.quorum.device != nil && change.state?.hasDeviceVote == true
+    if hasVote, failure != nil || !change.isRestoring {
       return "the device can lose its vote, at the latest when corosync-qdevice restarts"
     }
-    let needsVote =
-      change.isRestoring
-      ? QuorumSettings(change.old).twoNode : QuorumSettings(change.new).needsDeviceToSurviveFailure
-    return needsVote ? "until the device votes, the failure of one node costs quorum" : nil
+    return failure.map { "until the device votes, the others lose quorum \($0)" }
   }
 
   private func isCuredByRestart(_ fault: Objection) -> Bool {

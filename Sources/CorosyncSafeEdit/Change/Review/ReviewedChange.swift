@@ -30,6 +30,12 @@ struct ReviewedChange: ReadsLocalNode {
   /// True if the change is final on all nodes when its command ends.
   var endsOnAllNodes = true
 
+  /// True if the file has the change already, and the command does nothing but reload.
+  var isOnlyReloaded = false
+
+  /// The hazards that have been found in the change, and need not be named again.
+  var hazardIDs: Set<Hazard.ID> = []
+
   /// True if the new file is one that the cluster has run before.
   var isRestoring = false
 
@@ -41,14 +47,22 @@ struct ReviewedChange: ReadsLocalNode {
     isLoaded = localNode.cluster != nil
   }
 
-  init(_ edit: PreparedEdit, besides work: WorkOfCaller, _ context: EditContext) {
-    self.init(from: edit.live, to: edit.candidate, on: context.localNode)
+  /// `running` is the file that the cluster runs, if the edit does not start from that.
+  init(
+    _ edit: PreparedEdit, over running: Configuration? = nil, besides work: WorkOfCaller,
+    _ context: EditContext
+  ) {
+    self.init(from: running ?? edit.live, to: edit.candidate, on: context.localNode)
+    hazardIDs = Set(edit.plan.hazards.map(\.id))
     state = edit.state
     self.work = work
     reach = context.options.reach
     endsOnAllNodes = !context.options.leavesOthers && context.perChange.confirmWithin == nil
     if context.perChange.role.isPreview { isLoaded = false }
   }
+
+  /// The change as the calculation of ``Resilience`` takes it.
+  var subject: HazardSubject { HazardSubject(from: old, to: new, cluster: state) }
 }
 
 // MARK: The nodes

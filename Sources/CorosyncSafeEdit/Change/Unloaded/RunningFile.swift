@@ -20,8 +20,16 @@ struct RunningFile {
   /// The name of a member that has the file and runs it; nil if none is known.
   let holder: String?
 
+  /// The other files that members run.
+  var filesOfMinority: [Configuration] = []
+
   /// True if all members run the file, and not only most of them.
-  let isRunByAll: Bool
+  var isRunByAll: Bool { filesOfMinority.isEmpty }
+
+  /// True if no member runs a file, so that loading it is a new change.
+  func isNew(_ file: Configuration) -> Bool {
+    !([configuration] + filesOfMinority).contains { $0.runsLike(file) }
+  }
 
   /// The ``reconstruction`` if it lacks settings that only the user can supply; otherwise nil.
   var incomplete: Reconstruction? { reconstruction?.isComplete == false ? reconstruction : nil }
@@ -68,7 +76,7 @@ extension RunningFile {
     unreachable = files.unreachable
     let holders = winner.daemons.filter { $0.file?.document.bytes == bytes }.map(\.label)
     holder = files.members?.first { holders.contains($0.label) }?.label
-    isRunByAll = contents.all.count == 1
+    filesOfMinority = contents.all.map(\.file).filter { $0.document.bytes != bytes }
     if edits.isEmpty, isRunByAll { return nil }
   }
 }

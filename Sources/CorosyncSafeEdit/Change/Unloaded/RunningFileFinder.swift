@@ -50,11 +50,19 @@ struct RunningFileFinder: UsesEditContext {
     return try find(asksAll: true)
   }
 
-  /// Returns the result of ``find(asksAll:)``, with the members that could not be asked.
-  func search(asksAll: Bool) throws(SafeEditError)
-    -> (running: RunningFile?, unreachable: [UnreachableNode])
-  {
-    guard let first = try lookHere(), asksAll || first.hasSignOfEdit else { return (nil, []) }
+  struct SearchResult {
+    /// The result of ``find(asksAll:)``.
+    var running: RunningFile?
+
+    /// The members that could not be asked.
+    var unreachable: [UnreachableNode] = []
+
+    /// True if all members were asked, and have the same file.
+    var haveOneFile = false
+  }
+
+  func search(asksAll: Bool) throws(SafeEditError) -> SearchResult {
+    guard let first = try lookHere(), asksAll || first.hasSignOfEdit else { return SearchResult() }
     // The change of another program looks like an edit until it is finished.
     try context.openChangeWait.awaitRunningPrograms()
     waitForSharedFile(after: first)
@@ -63,16 +71,18 @@ struct RunningFileFinder: UsesEditContext {
     // The file that most members ran in the previous reading; its nodelist says how to reach them.
     var running: Configuration?
     for _ in 1...ChangeAttempt.limit {
-      guard let here = try lookHere() else { return (nil, []) }
+      guard let here = try lookHere() else { return SearchResult() }
       let nodelist = running ?? ownContent(here)?.file ?? here.keys.configuration
-      guard let files = try read(besides: here, membersIn: nodelist) else { return (nil, []) }
+      guard let files = try read(besides: here, membersIn: nodelist) else { return SearchResult() }
       // If the members can't all be asked, there is no second reading to wait for.
       guard let members = files.members else {
-        return (try runningFile(in: files, here), files.unreachable)
+        return SearchResult(
+          running: try runningFile(in: files, here), unreachable: files.unreachable)
       }
       // The nodes can't be read at one moment, but two equal readings show that nothing has moved.
       if let previous, previous.files.isSame(as: files), previous.members == here.state.joined {
-        return (try runningFile(in: files, here), [])
+        return SearchResult(
+          running: try runningFile(in: files, here), haveOneFile: files.contents.count == 1)
       }
       previous = (files, here.state.joined)
       running = contents(of: members, files.candidates).winner(among: members.count)?.content.file

@@ -98,17 +98,23 @@ struct UnloadedEditAdvisor: UsesEditContext {
       .candidate(edit.bytes, base: base.document.bytes), command: "", user: 0)
     let prepared = try ChangePreparation(context: planning)
       .prepare(request, above: running.highestVersionOfEdits)
+    var methods: ChangeMethods = []
     do {
       // Planning without any method throws if one is needed, and the refusal names it.
       let situation = Situation(request: request, edit: prepared)
       _ = try ChangePlan(for: situation, allowing: [], context.planOptions)
-      return []
     } catch {
       guard case .refused(let refused) = error, let method = refused.missingMethod else {
         throw error
       }
-      return method
+      methods = method
     }
+    guard running.isNew(edit.file) else { return methods }
+    var change = ReviewedChange(prepared, besides: WorkOfCaller(), context)
+    change.restartsCorosync = methods.contains(.restart)
+    change.mayStartDevice = true
+    try ChangeReview(of: change).refuseObjections(except: [])
+    return methods
   }
 
   /// True if nothing is gained by writing the file again, because no agent could roll it back.

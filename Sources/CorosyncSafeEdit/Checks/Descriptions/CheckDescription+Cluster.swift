@@ -96,16 +96,30 @@ extension CheckDescription {
     CheckDescription(
       "address-not-persistent",
       """
-      A node loses the last link whose address is in its network configuration. Its other addresses \
-      were set by hand or are temporary, so it could not rejoin after a reboot. Make one of them \
-      permanent first. An address from DHCP only gets a warning.
+      A node, also a new one, would have only addresses that were set by hand or are temporary, so it \
+      could not rejoin after a reboot. Make one of them permanent first. An address from DHCP only \
+      gets a warning.
+      """),
+    CheckDescription(
+      "links-share-nic",
+      """
+      All links of a node would use one NIC, so that one cable cuts it off, while it has an \
+      independent link now. For a new node, this holds if all others have one. Removing a link only \
+      gets a warning.
+      """),
+    CheckDescription(
+      "node-blocks-recovery",
+      """
+      The machine of an added node does not answer, or lacks corosync or its addresses. Pacemaker \
+      wants to fence each listed node that it has never seen, and recovers no resource until it has. \
+      Prepare the machine first.
       """),
     CheckDescription(
       "two-node-without-fencing",
       """
       The change enables two_node while Pacemaker has fencing disabled. If the two nodes lose \
       contact, both stay quorate and run all resources. Configure and enable fencing first, or use \
-      a quorum device. Adding the second node only gets a note.
+      a quorum device. To add a second node without fencing, use node add --start.
       """),
     CheckDescription(
       "cluster-name-on-disk",

@@ -2,8 +2,8 @@ import CorosyncConf
 
 /// A reason why links that work now may not survive a cut cable or a reboot.
 ///
-/// It is inferred, and people can have reasons for it, so it is only a warning. The
-/// ``LastingAddressCheck`` has the one case that refuses a change.
+/// It is inferred, and people can have reasons for it, so it is only a warning. ``LinkRisks`` has
+/// the cases that refuse a change.
 struct LinkWeakness: Hashable {
   enum Kind: CaseIterable {
     case halfMoved

@@ -116,7 +116,7 @@ extension Cause.Kind {
     case .hostNameDiffers, .pmxcfsNameOutdated, .managementAddressMissing: []
 
     // Votes.
-    case .noQuorumProvider, .quorumForced, .pacemakerUnsettled: [.shared]
+    case .noQuorumProvider, .quorumForced, .secondQuorum, .pacemakerUnsettled: [.shared]
     case .deviceStopped: [.costsDeviceVote, .symptomOfMove]
     case .deviceHostAway: [.costsDeviceVote, .shared]
     case .deviceSilent: [.costsDeviceVote]

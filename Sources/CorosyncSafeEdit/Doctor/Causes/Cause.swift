@@ -94,6 +94,7 @@ package struct Cause: Sendable, Hashable {
     case waitsForAll = "waits-for-all"
     case notQuorate = "not-quorate"
     case quorumForced = "quorum-forced"
+    case secondQuorum = "second-quorum"
     case sbdMissing = "sbd-missing"
     case pacemakerStopped = "pacemaker-stopped"
     case pacemakerUnsettled = "pacemaker-unsettled"

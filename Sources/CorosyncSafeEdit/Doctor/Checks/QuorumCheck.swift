@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncReport
 
 /// The check of the votes that the machine sees.
 enum QuorumCheck: MachineCheck {
@@ -8,8 +9,20 @@ enum QuorumCheck: MachineCheck {
     guard machine.diagnostics != nil, machine.state.cluster != nil else { return .skipped }
     guard let quorum = machine.state.quorum else { return .found([missingProvider(machine)]) }
     guard quorum.isQuorate else { return .found([lackOfQuorum(quorum, on: machine)]) }
-    guard let cause = staleMembership(machine) ?? forcedQuorum(machine) else { return .sound }
-    return .found([cause])
+    let cause = staleMembership(machine) ?? forcedQuorum(machine) ?? secondQuorum(machine)
+    return cause.map { .found([$0]) } ?? .sound
+  }
+
+  /// Returns the cause if both halves of a split would go on, unless a comment accepts that.
+  private static func secondQuorum(_ machine: MachineCheckInput) -> Cause? {
+    guard machine.isUpToDate, let file = machine.configuration, let key = file.quorum.twoNode,
+      let objection = machine.state.unfencedSplit(with: file)?.objection,
+      !file.document.suppresses(RuleID(rawValue: objection.id), at: key.range)
+    else { return nil }
+    return Cause(
+      kind: .secondQuorum, message: objection.message,
+      advice: "\(objection.advice); or to accept the risk, put this line above two_node: "
+        + "# corosync-edit: ignore \(objection.id)")
   }
 
   private static func forcedQuorum(_ machine: MachineCheckInput) -> Cause? {

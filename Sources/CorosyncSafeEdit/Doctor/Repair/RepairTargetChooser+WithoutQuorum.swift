@@ -18,6 +18,7 @@ extension RepairTargetChooser {
     let reason = "no partition is quorate, and it is the newest usable file"
     if answers.count == 1 {
       return questionOfNodeIDs(in: answers[0], among: candidates, reason: reason)
+        ?? questionOfRefusal(of: answers[0], among: candidates, reason: reason)
         ?? askingIfInDoubt(about: target(for: answers[0], reason: reason))
     }
     return .ambiguous(
@@ -59,6 +60,19 @@ extension RepairTargetChooser {
       targets,
       reason: "\(escaped(node)) has nodeid \(id) in the file of \(escaped(targets[0].source)), but "
         + "nodeid \(otherID) in that of \(escaped(targets[1].source))")
+  }
+
+  /// Returns a question if the newest file is not known to have run, and a change would refuse it.
+  private func questionOfRefusal(
+    of newest: KnownContents.Content, among candidates: [KnownContents.Content], reason: String
+  ) -> Answer? {
+    guard let refused = RefusedEdit(newest, among: candidates, contents, survey) else { return nil }
+    let answers = [refused.ran, newest]
+    let targets = answers.map { target(for: $0, among: answers, reason: reason) }
+    return .ambiguous(
+      targets,
+      reason: "the file of \(escaped(targets[1].source)) is not known to have run, and a change "
+        + "would refuse it: \(refused.reason)")
   }
 
   /// Returns the only possible target, or a question if there are signs that it is wrong.
@@ -155,7 +169,10 @@ extension RepairTargetChooser {
   private func withoutUnloadedEdits(_ candidates: [KnownContents.Content])
     -> [KnownContents.Content]
   {
-    let withoutEdits = candidates.filter { !contents.wasNeverLoaded($0) }
+    let withoutEdits = candidates.filter { content in
+      !contents.wasNeverLoaded(content)
+        && RefusedEdit(content, among: candidates, contents, survey)?.isOutvoted != true
+    }
     let lastVersion = survey.lastVerifiedVersion ?? 0
     let hasCurrentFile = withoutEdits.contains { $0.file.version >= lastVersion }
     if hasCurrentFile { return withoutEdits }

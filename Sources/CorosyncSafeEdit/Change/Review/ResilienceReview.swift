@@ -1,0 +1,97 @@
+import CorosyncConf
+import CorosyncStore
+
+/// The part of a ``ChangeReview`` that is about what the cluster survives.
+///
+/// The hazards of a change compare the ``Resilience`` as the files and the daemon show it. This adds
+/// what only the machines can tell: the fencing, and whether the added nodes exist.
+struct ResilienceReview {
+  private let change: ReviewedChange
+  private let added: AddedMachines
+
+  init(_ change: ReviewedChange, _ added: AddedMachines) {
+    self.change = change
+    self.added = added
+  }
+
+  var review: ChangeReview {
+    let subject = change.subject
+    guard change.isOfRunningCluster, change.state != nil, subject.changesVoting else {
+      return ChangeReview()
+    }
+    let pacemaker = change.store.isOfProxmox ? nil : change.pacemakerOfCluster()
+    var before = subject.outlook
+    before.fencing = ClusterOutlook.Fencing(isOfProxmox: change.store.isOfProxmox, pacemaker)
+    var after = before.loading(change.new, restarting: true)
+    let unready = added.unready()
+    for node in unready { after.nodes[node]?.isThere = false }
+    let weaknesses = after.weaknesses(addedSince: before)
+
+    let ofQuorum = NoNodeCanFailHazard.hazard(of: subject, without: unready)
+      .flatMap { $0.kind == .accepted ? Objection($0) : nil }
+    let objections =
+      [
+        ofQuorum, objection(toSplitIn: weaknesses, pacemaker),
+        objection(toRecoveryIn: weaknesses, after),
+      ].compactMap(\.self) + objectionsToNewLinks
+    var review = ChangeReview(
+      objections: objections.filter { !change.hazardIDs.contains(RuleID(rawValue: $0.id)) })
+    review.shown.notes = notes(on: pacemaker)
+    return review
+  }
+
+  private func objection(toSplitIn weaknesses: [Resilience.Weakness], _ pacemaker: PacemakerFacts?)
+    -> Objection?
+  {
+    // Other rules refuse every other way to two quorate partitions.
+    guard weaknesses.contains(where: { $0.event == .split }),
+      QuorumSettings(change.new).isTwoNodeInEffect
+    else { return nil }
+    let objection = UnfencedSplit(change.new, pacemaker).objection
+    guard change.old.nodes.count < 2, pacemaker != nil else { return objection }
+    // Without two_node, the first node would lose its quorum until the second one has joined.
+    return Objection(
+      forcedBy: CheckName.twoNodeWithoutFencing, objection.message,
+      advice: "add the second node with \"corosync-edit node add --start\", which turns two_node "
+        + "off once it has joined")
+  }
+
+  private func objection(toRecoveryIn weaknesses: [Resilience.Weakness], _ after: ClusterOutlook)
+    -> Objection?
+  {
+    guard let failure = weaknesses.failure(causing: .recovery, in: change.new) else { return nil }
+    let names = list(after.absentNodes.map(change.new.label(of:)))
+    return Objection(
+      forcedBy: CheckName.nodeBlocksRecovery,
+      "\(failure), Pacemaker may recover no resource, because it first waits to fence \(names), "
+        + "which it has never seen",
+      advice: change.new.adviceToPrepare(after.absentNodes))
+  }
+
+  private var objectionsToNewLinks: [Objection] {
+    LinkRisks(file: change.new, endpoints: added.endpoints).objections(comparedTo: change.old) {
+      guard let state = change.state, var reach = change.reach else { return [:] }
+      reach.isInteractive = false
+      let members = change.old.nodes(in: state.joinedIDs)
+      let machines = reach.machinesOrFailures(
+        at: members.map { reach.destination(of: $0) }, from: state.localNode,
+        state: change.store.journal.directory.path)
+      var endpoints: LinkRisks.Endpoints = [:]
+      for case (let id?, .success(let machine)) in zip(members.map(\.id?.value), machines) {
+        endpoints[id] = machine.endpoints(of: id, at: state.addressesInUse)
+      }
+      return endpoints
+    }
+  }
+
+  /// Returns the reason why a pair is left without `two_node`.
+  private func notes(on pacemaker: PacemakerFacts?) -> [String] {
+    let (old, new) = (QuorumSettings(change.old), QuorumSettings(change.new))
+    let losesThirdVote = new.needsTwoNode && (old.members.count > 2 || old.device != nil)
+    guard losesThirdVote, let property = pacemaker?.propertyDisablingFencing else { return [] }
+    return [
+      "two_node stays off, because Pacemaker has fencing disabled (\(property)); if either node "
+        + "fails, the other stops all resources"
+    ]
+  }
+}
