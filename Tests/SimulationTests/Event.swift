@@ -170,8 +170,10 @@ extension World.State {
     case .load(let members, let source, let reload):
       for member in members {
         load(member, from: source, in: reload)
-        observeQuorum()
+        if site?.votequorums == nil { observeQuorum() }
       }
+      // The messages of votequorum go around only after all members have read their files.
+      if site?.votequorums != nil { observeQuorum() }
       observeLosses(after: reload)
     case .updateCopy(let node): updateCopy(node)
     case .reload(let node): if nodes[node].corosync.isRunning { reload(from: node) }

@@ -399,6 +399,9 @@ extension World.State {
       let place = place(of: node, in: loaded), key(of: node, for: loaded) != [],
       site?.machines[node].nameServer != .dead || loaded.hasAllAddresses
     else { return }
+    if site?.votequorums != nil, SimulatedVotequorum.refusesToStart(with: loaded, at: place) {
+      return
+    }
     var corosync = Corosync()
     corosync.place = place
     corosync.diskTimeAtStart = nodes[node].files.state.withLock { $0.disk.time }

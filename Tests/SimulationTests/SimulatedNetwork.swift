@@ -12,19 +12,30 @@ struct SimulatedNetwork: MachineNetwork {
 
   var clock: any StoreClock { program }
 
+  private var machine: Site.Machine? {
+    program.world.state.withLock { $0.site?.machines[program.node] }
+  }
+
   var addresses: [AssignedAddress] {
-    zip(program.addresses, 1...).map { address, index in
-      AssignedAddress(
-        text: "\(address)", prefixLength: 24, interfaceIndex: index, lifetime: .unlimited)
+    let own = program.addresses
+    let showsSharedNICs = program.world.state.withLock { $0.site?.showsSharedNICs == true }
+    let nics = showsSharedNICs ? machine?.nics ?? [] : []
+    return zip(own, 1...).map { address, position in
+      // An interface has the number of its first address.
+      let first = nics.first { $0.addresses.contains(address) }?.addresses.first
+      let index = first.flatMap(own.firstIndex(of:)).map { $0 + 1 } ?? position
+      return AssignedAddress(
+        text: "\(address)", prefixLength: 24, interfaceIndex: .init(index), lifetime: .unlimited)
     }
   }
 
   var interfaces: [NetworkInterface] {
-    addresses.map { address in
+    let byInterface = Dictionary(grouping: addresses, by: \.interfaceIndex)
+    return byInterface.sorted { $0.key < $1.key }.map { index, addresses in
       NetworkInterface(
-        name: "eth\(address.interfaceIndex)",
-        addresses: [.init(text: address.text, prefixLength: address.prefixLength)], isUp: true,
-        hasCable: true, mtu: 1500)
+        name: "eth\(index)",
+        addresses: addresses.map { .init(text: $0.text, prefixLength: $0.prefixLength) },
+        isUp: true, hasCable: true, mtu: 1500)
     }
   }
 
@@ -47,16 +58,17 @@ struct SimulatedNetwork: MachineNetwork {
     return BackgroundResult(onThread: false) { Set(found) }
   }
 
-  /// Each address has a NIC of its own, and comes back after a reboot.
   func endpoints(for requests: [LinkEndpoint.Request]) -> [LinkEndpoint] {
     let own = addresses
+    let origins = machine?.origins ?? [:]
     return requests.compactMap { request in
       guard let assigned = own.first(where: { $0.text == request.address }) else { return nil }
       let nics = ["eth\(assigned.interfaceIndex)"]
       let route = LinkEndpoint.Route(nics: nics, bond: nil, bypassesInterface: false, mtu: 1500)
       return LinkEndpoint(
         link: request.link, address: request.address, prefixLength: 24, interfaces: nics,
-        routes: request.peers.mapValues { _ in route }, origin: .configured)
+        routes: request.peers.mapValues { _ in route },
+        origin: assigned.address.flatMap { origins[$0] } ?? .configured)
     }
   }
 

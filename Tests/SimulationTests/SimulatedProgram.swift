@@ -381,6 +381,7 @@ extension SimulatedProgram: ClusterRuntime {
   func value(of key: CmapKey, within limit: Duration) throws(RuntimeError) -> CmapValue? {
     let corosync = try corosync(.cmapGet, within: limit)
     if corosync.deletedKeys.contains(key) { return nil }
+    if let value = world.state.withLock({ $0.votequorumValue(of: key, on: node) }) { return value }
     return corosync.pings?.pings[key]
       ?? corosync.loaded.flatMap { $0.map[key] ?? $0.settingsInUse[key] }
   }

@@ -104,7 +104,7 @@ final class World: Sendable {
     var switches = 5
 
     /// The events of the run in words; nil if they are not needed.
-    let story: Story?
+    var story: Story?
 
     /// A hash of all calls, which tells two runs apart.
     var mark: UInt64 = 0xcbf2_9ce4_8422_2325

@@ -9,6 +9,9 @@ struct SimulatedPacemaker: Equatable {
   var isInMaintenance = false
   var clusterName = Site.clusterName
 
+  /// The content of `cib.xml`; empty if no property matters.
+  var configuration: [UInt8] = []
+
   /// True if it has had quorum since its start.
   var hadQuorum = false
 }
@@ -45,7 +48,7 @@ extension World.State {
 
   func pacemakerFacts(on node: Int) -> PacemakerFacts? {
     guard let pacemaker = nodes[node].pacemaker else { return nil }
-    var facts = PacemakerFacts(isRunning: pacemaker.isRunning, configuration: [])
+    var facts = PacemakerFacts(isRunning: pacemaker.isRunning, configuration: pacemaker.configuration)
     facts.clusterName = pacemaker.clusterName
     for other in nodes.indices { facts.nodeNames[UInt32(other + 1)] = Site.name(of: other) }
     return facts

@@ -2,6 +2,8 @@ import CorosyncConf
 import MemoryFiles
 import TestSupport
 
+@testable import CorosyncSafeEdit
+
 /// The names, addresses and cables of machines, which matter when a cluster is broken.
 ///
 /// Other runs take a machine for the node with its number. Here corosync finds its node in the
@@ -40,6 +42,9 @@ struct Site {
     /// The address to which its name resolves, in a network that corosync does not use.
     let managementAddress: IPAddress?
     var nics: [NIC]
+
+    /// The origins of the addresses that are not simply configured.
+    var origins: [IPAddress: AddressOrigin] = [:]
 
     /// The addresses of the host names in `ringX_addr`, from its `/etc/hosts` or from DNS.
     var hosts: [String: String] = [:]
@@ -102,8 +107,11 @@ struct Site {
   /// True if the host of corosync-qnetd does not even refuse connections.
   var isDeviceHostGone = false
 
-  /// The state of votequorum on each machine; nil in the runs that never force quorum.
+  /// The state of votequorum on each machine; nil in the runs that need only a majority.
   var votequorums: [Int: SimulatedVotequorum]?
+
+  /// True if programs see which addresses share a NIC; otherwise each seems to have its own.
+  var showsSharedNICs = false
 
   var filters: [BrokenCluster.Filter] = []
 

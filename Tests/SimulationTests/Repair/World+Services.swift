@@ -55,7 +55,9 @@ extension World.State {
       for other in nodes.indices where other != node && areConnected(node, other) {
         nodes[other].corosync.members.remove(node)
       }
-    case .device: nodes[node].device.isRunning = false
+    case .device:
+      nodes[node].device.isRunning = false
+      site?.votequorums?[node]?.deviceClient = nil
     default: stopPacemaker(node)
     }
   }
