@@ -1,6 +1,8 @@
 import CorosyncConf
 
-/// The `auto_tie_breaker` of a daemon. Source: `parse_atb_string` and `check_auto_tie_breaker`.
+/// The `auto_tie_breaker` of a daemon.
+///
+/// Source: `parse_atb_string` and `check_auto_tie_breaker`.
 enum SimulatedTieBreaker: Hashable {
   case off, lowest, highest
 

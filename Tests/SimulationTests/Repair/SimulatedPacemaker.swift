@@ -48,7 +48,8 @@ extension World.State {
 
   func pacemakerFacts(on node: Int) -> PacemakerFacts? {
     guard let pacemaker = nodes[node].pacemaker else { return nil }
-    var facts = PacemakerFacts(isRunning: pacemaker.isRunning, configuration: pacemaker.configuration)
+    var facts = PacemakerFacts(
+      isRunning: pacemaker.isRunning, configuration: pacemaker.configuration)
     facts.clusterName = pacemaker.clusterName
     for other in nodes.indices { facts.nodeNames[UInt32(other + 1)] = Site.name(of: other) }
     return facts

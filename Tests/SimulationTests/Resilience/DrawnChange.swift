@@ -26,7 +26,12 @@ enum DrawnChange {
     }
     let others = file.nodes.filter { $0 != cluster.desk }
     if others.isEmpty { return random.pick(changes) }
-    changes += Array(repeating: .removeNode(random.pick(others)), count: others.count)
+    // A removal is most likely to go wrong where it leaves something behind.
+    let hasLeftovers =
+      file.votes.values.contains { $0 != 1 }
+      || file.options.keys.contains { $0.hasPrefix("expected") }
+    let removals = others.count * (hasLeftovers && others.count > 2 ? 4 : 1)
+    changes += Array(repeating: .removeNode(random.pick(others)), count: removals)
     let node = random.pick(file.nodes)
     changes.append(
       .votes(node: node, random.pick([0, 1, 2, 2, 3].filter { $0 != file.votes[node] })))
@@ -46,7 +51,7 @@ enum DrawnChange {
     guard let network = Networks.all.last(where: { !file.links.values.contains($0) }),
       let free = Networks.all.first(where: { file.links[$0] == nil })
     else { return changes }
-    changes += Array(repeating: .moveLink(link, network: network), count: file.links.count)
+    changes += Array(repeating: .moveLink(link, network: network), count: 2 * file.links.count - 1)
     return changes + [.addLink(free, network: network)]
   }
 
@@ -68,7 +73,7 @@ enum DrawnChange {
     let key = "auto_tie_breaker_node"
     let choices = ["lowest", "highest", "\(random.pick(file.nodes) + 1)"]
     let choice = random.pick(choices.filter { $0 != file.options[key] ?? "lowest" })
-    changes += Array(repeating: .options([key: choice]), count: 6)
+    changes += Array(repeating: .options([key: choice]), count: 12)
     return changes + [.options(["auto_tie_breaker": nil, key: nil])]
   }
 
@@ -95,6 +100,7 @@ enum DrawnChange {
   /// The arguments of the command for this change; `isComplete` has it start or stop services too.
   func arguments(for file: DrawnFile, isComplete: Bool) -> String {
     switch self {
+    case .options(["expected_votes_tracking": "1"]): return "set quorum.expected_votes_tracking 1"
     case .options(let options):
       let settings = options.compactMap { key, value in value.map { "\(key)=\($0)" } }
       guard settings.isEmpty else {

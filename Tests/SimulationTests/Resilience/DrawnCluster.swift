@@ -98,7 +98,7 @@ extension DrawnCluster {
     let isEven = count.isMultiple(of: 2)
     switch random.number(0...9) {
     case 0, 1: file.device = DrawnFile.Device(isLMS: !isEven)
-    case 2: file.votes[random.number(0...count - 1)] = 2
+    case 2, 8: file.votes[random.number(0...count - 1)] = 2
     case 3 where isEven, 4 where isEven:
       file.options["auto_tie_breaker"] = "1"
       file.options["auto_tie_breaker_node"] = random.pick([nil, "lowest", "highest", "2"])
@@ -119,6 +119,9 @@ extension DrawnCluster {
     if random.chance(45) {
       let nics = random.pick([[0, 1, 0], [0, 1, 0], [0, 1, 1], [0, 0, 2]])
       for node in someMachines() { machines[node].nics = nics }
+    }
+    if spare == .ready, random.chance(25) {
+      machines[spareMachine].origins = Networks.all.map { _ in Self.unconfigured }
     }
     guard random.chance(45) else { return }
     let networks = random.pick([[2], [2], [0], [1], [0, 1], [0, 1, 2]])

@@ -30,7 +30,12 @@ struct DrawnCommand {
   private let restarts: Bool
 
   /// Draws a command for the file that a cluster runs, or for the one that it is to be created with.
-  init(for file: DrawnFile, of cluster: DrawnCluster, isFirst: Bool, _ random: inout SplitMix64) {
+  ///
+  /// `earlier` has the routes of the commands that were carried out before.
+  init(
+    for file: DrawnFile, of cluster: DrawnCluster, after earlier: [Route],
+    _ random: inout SplitMix64
+  ) {
     self.file = file
     desk = cluster.desk
     var routes: [Route] = [.command, .command, .command, .command, .command, .apply, .apply]
@@ -39,16 +44,21 @@ struct DrawnCommand {
     if cluster.fencing != .proxmox, file.votes.count > 1 {
       routes += [.sync, .coldRepair, random.pick([.repair, .coldRepair])]
     }
-    if isFirst, !cluster.exists {
+    if earlier.isEmpty, !cluster.exists {
       route = .create
     } else {
-      route = !isFirst && random.chance(40) ? .restore : random.pick(routes)
+      let canUndo = earlier.contains { [.command, .apply, .sync].contains($0) }
+      route = canUndo && random.chance(50) ? .restore : random.pick(routes)
     }
     let drawn = DrawnChange.draw(for: file, of: cluster, &random)
     change = route == .restore || route == .create ? nil : drawn
     edited = random.pick(drawn.applied(to: file).nodes.filter { file.votes[$0] != nil })
-    isComplete = random.chance(50)
-    restarts = random.chance(50)
+    if case .addNode = drawn, cluster.spare != .ready || cluster.fencing == .proxmox {
+      isComplete = false
+    } else {
+      isComplete = random.chance(50)
+    }
+    restarts = random.chance(route == .restore ? 35 : 60)
   }
 
   var name: String { change.map { "\(route.rawValue) with \($0.name)" } ?? route.rawValue }

@@ -38,7 +38,7 @@ struct Losses {
 
   /// A kind of event with one of its costs.
   struct Kind: Hashable, CustomStringConvertible {
-    enum Event: String {
+    enum Event: String, CaseIterable {
       case failure = "a failed node"
       case reboot = "a reboot"
       case cable = "a cut cable"
@@ -101,7 +101,10 @@ struct Losses {
       // Where a loss is asked for, shared NICs are only a note.
       added.removeAll { allowed[$0] != nil || $0.event == .cable }
     }
-    return added.sorted { $0.description < $1.description }.map { kind in
+    let sorted = Kind.Event.allCases.flatMap { event in
+      added.filter { $0.event == event }.sorted { $0.description < $1.description }
+    }
+    return sorted.map { kind in
       Addition(kind: kind, examples: causes[kind, default: [:]].values.sorted())
     }
   }

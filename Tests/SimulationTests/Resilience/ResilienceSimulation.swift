@@ -64,16 +64,19 @@ struct ResilienceSimulation {
   private mutating func play(commands count: Int, _ random: inout SplitMix64) {
     result.story = ["\(cluster)"]
     var known: Losses?
-    for number in 0..<count {
+    var routes: [DrawnCommand.Route] = []
+    for _ in 0..<count {
       let old = runningFile ?? DrawnFile(votes: [:], links: [:])
       let command = DrawnCommand(
-        for: runningFile ?? cluster.file, of: cluster, isFirst: number == 0, &random)
+        for: runningFile ?? cluster.file, of: cluster, after: routes, &random)
       let before = known ?? state.losses(of: old, fencing: cluster.fencing, keepsUnknown: false)
       result.story += command.prepare(in: world)
       let (verdict, after) = judge(command, since: before)
       result.verdicts.append((command.name, verdict))
       result.story.append("VERDICT: \(verdict)\n")
-      guard let after, isWhole(after.file) else { return }
+      if case .addsLoss = verdict { return }
+      guard let file = runningFile, isWhole(file) else { return }
+      if after != nil { routes.append(command.route) }
       // What is unknown counts as kept after a change, but as lost before the next one.
       known = cluster.hasUnknownOrigin ? nil : after
     }
@@ -105,7 +108,7 @@ struct ResilienceSimulation {
       return (added.isEmpty ? .needlesslyRefused(ids: forced) : .rightlyRefused, after)
     }
     guard let loss = added.first(where: \.kind.mustRefuse) else { return (.accepted, after) }
-    return (.addsLoss(loss.kind), nil)
+    return (.addsLoss(loss.kind), after)
   }
 
   /// True if the cluster runs another file than before, whatever the command's exit status says.

@@ -45,7 +45,7 @@ extension World.State {
       }
     }
     if fencing == .enabled, present.count < file.votes.count {
-      losses.add([.recovery], of: .split, "")
+      for node in present { losses.add([.recovery], of: .fails(node), "") }
     }
     return losses
   }
