@@ -18,8 +18,8 @@ struct SimulatedNetwork: MachineNetwork {
 
   var addresses: [AssignedAddress] {
     let own = program.addresses
-    let showsSharedNICs = program.world.state.withLock { $0.site?.showsSharedNICs == true }
-    let nics = showsSharedNICs ? machine?.nics ?? [] : []
+    let isDetailed = program.world.state.withLock { $0.site?.isDetailed == true }
+    let nics = isDetailed ? machine?.nics ?? [] : []
     return zip(own, 1...).map { address, position in
       // An interface has the number of its first address.
       let first = nics.first { $0.addresses.contains(address) }?.addresses.first

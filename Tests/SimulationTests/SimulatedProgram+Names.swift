@@ -21,10 +21,18 @@ extension SimulatedProgram {
   /// Of all that a daemon reads along with its file, only host names are checked.
   func host(beside file: String, node: @escaping @Sendable () -> NodeID?) -> HostReader? {
     if world.state.withLock({ $0.site == nil }), workloadFiles() == nil { return nil }
-    return HostReader(
+    var reader = HostReader(
       users: .system, resolver: resolver, uidgidFiles: { _ in [] }, keyFile: { _ in .bytes(256) },
       machine: { nil }, isAnyAnswering: { [self] hosts in hosts.contains(where: answers(at:)) },
       workloadFiles: { [self] in workloadFiles() })
+    guard world.state.withLock({ $0.site?.isDetailed == true }) else { return reader }
+    reader.daemonStart = { [self] in
+      let daemon = world.state.withLock { $0.nodes[self.node].corosync }
+      return daemon.isRunning ? .seconds(daemon.diskTimeAtStart) : nil
+    }
+    reader.hasChangedSinceDaemonStart = { [self] in hasChangedSinceDaemonStart($0) }
+    reader.deviceStatus = { [self] in try? deviceStatus() }
+    return reader
   }
 
   /// True if a machine that is up and connected has an address or a name.

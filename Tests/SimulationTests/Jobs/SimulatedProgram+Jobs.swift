@@ -160,6 +160,7 @@ extension SimulatedProgram {
   }
 
   func deviceStatus() throws(Objection) -> DeviceStatus {
+    if let status = world.state.withLock({ $0.deviceStatus(on: node) }) { return status }
     throw Objection(message: "the status of corosync-qdevice is not simulated")
   }
 

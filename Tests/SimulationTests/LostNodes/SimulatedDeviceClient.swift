@@ -1,4 +1,5 @@
 import CorosyncConf
+import CorosyncRuntime
 
 /// A running corosync-qdevice, with the settings that it reads only at its start.
 struct SimulatedDeviceClient {
@@ -16,6 +17,29 @@ struct SimulatedDeviceClient {
 }
 
 extension World.State {
+  /// What `corosync-qdevice-tool` reports; nil if the service is stopped, or the site is not detailed.
+  func deviceStatus(on node: Int) -> DeviceStatus? {
+    guard site?.isDetailed == true, nodes[node].device.isRunning,
+      let client = votequorum(of: node)?.deviceClient
+    else { return nil }
+    let tieBreaker =
+      switch client.tieBreaker {
+      case .off, .lowest: "Node with lowest node ID"
+      case .highest: "Node with highest node ID"
+      case .nodes(let places): "Node with node ID \((places.first ?? 0) + 1)"
+      }
+    return DeviceStatus(
+      output: """
+        Model: Net
+        Last poll call: 2026-11-21T04:15:30\(hasVotingDevice(node) ? " (cast vote)" : "")
+        QNetd host: \(client.host ?? ""):5403
+        Algorithm: \(client.isLMS ? "LMS" : "Fifty-Fifty split")
+        Tie-breaker: \(tieBreaker)
+        State: \(site?.isDeviceHostDown == true ? "Connect failed" : "Connected")
+
+        """)
+  }
+
   /// The machines whose corosync-qdevice gets a vote; each host of corosync-qnetd decides alone.
   func machinesWithDeviceVote() -> Set<Int> {
     guard site?.isDeviceHostDown == false else { return [] }

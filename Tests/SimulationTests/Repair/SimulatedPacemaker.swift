@@ -46,12 +46,21 @@ extension World.State {
     nodes[node].corosync.members.sorted().filter { nodes[$0].pacemaker?.isRunning == true }
   }
 
+  private func nodesInPacemaker(on node: Int) -> [Int] {
+    guard site?.isDetailed == true, let file = nodes[node].corosync.loaded else {
+      return Array(nodes.indices)
+    }
+    return file.votes.keys.sorted()
+  }
+
   func pacemakerFacts(on node: Int) -> PacemakerFacts? {
     guard let pacemaker = nodes[node].pacemaker else { return nil }
     var facts = PacemakerFacts(
       isRunning: pacemaker.isRunning, configuration: pacemaker.configuration)
     facts.clusterName = pacemaker.clusterName
-    for other in nodes.indices { facts.nodeNames[UInt32(other + 1)] = Site.name(of: other) }
+    for other in nodesInPacemaker(on: node) {
+      facts.nodeNames[UInt32(other + 1)] = Site.name(of: other)
+    }
     return facts
   }
 
@@ -64,7 +73,7 @@ extension World.State {
       <cluster_options maintenance-mode="\(pacemaker.isInMaintenance)"/>
 
       """
-    for other in nodes.indices {
+    for other in nodesInPacemaker(on: node) {
       let isUnclean = !hasQuorum(node) && !nodes[node].corosync.members.contains(other)
       xml += """
         <node name="\(Site.name(of: other))" id="\(other + 1)" type="member" \

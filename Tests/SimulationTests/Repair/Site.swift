@@ -110,8 +110,10 @@ struct Site {
   /// The state of votequorum on each machine; nil in the runs that need only a majority.
   var votequorums: [Int: SimulatedVotequorum]?
 
-  /// True if programs see which addresses share a NIC; otherwise each seems to have its own.
-  var showsSharedNICs = false
+  /// True if programs see which addresses share a NIC, and with which settings the daemons started.
+  ///
+  /// Pacemaker then knows only the listed nodes, and not all machines.
+  var isDetailed = false
 
   var filters: [BrokenCluster.Filter] = []
 

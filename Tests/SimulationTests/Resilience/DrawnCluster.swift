@@ -144,7 +144,7 @@ extension DrawnCluster {
     state.networks = Networks()
     state.site = Site(machines: machines.indices.map(machineOfSite))
     state.site?.votequorums = [:]
-    state.site?.showsSharedNICs = true
+    state.site?.isDetailed = true
     for node in machines.indices {
       let isMember = exists && node != spareMachine
       try? state.nodes[node].files.removeFile(Node.file)

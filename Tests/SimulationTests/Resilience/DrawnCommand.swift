@@ -53,11 +53,13 @@ struct DrawnCommand {
     let drawn = DrawnChange.draw(for: file, of: cluster, &random)
     change = route == .restore || route == .create ? nil : drawn
     edited = random.pick(drawn.applied(to: file).nodes.filter { file.votes[$0] != nil })
-    if case .addNode = drawn, cluster.spare != .ready || cluster.fencing == .proxmox {
-      isComplete = false
-    } else {
-      isComplete = random.chance(50)
-    }
+    let canComplete =
+      switch drawn {
+      case .addNode: cluster.spare == .ready && cluster.fencing != .proxmox
+      case .removeNode: cluster.fencing != .proxmox
+      default: true
+      }
+    isComplete = canComplete && random.chance(50)
     restarts = random.chance(route == .restore ? 35 : 60)
   }
 
