@@ -155,12 +155,16 @@ extension SimulatedProgram {
       }
     return try call("certutil", writes: !reads) { state in
       if case .readVote = task { return state.hasVotingDevice(node) ? [] : Array("no vote".utf8) }
+      if case .readStatus = task, let text = state.deviceStatus(on: node) {
+        return Array(text.utf8)
+      }
       return Array(try state.nodes[node].device.perform(task).utf8)
     }
   }
 
   func deviceStatus() throws(Objection) -> DeviceStatus {
-    if let status = world.state.withLock({ $0.deviceStatus(on: node) }) { return status }
+    let output = world.state.withLock { $0.deviceStatus(on: node) }
+    if let status = output.flatMap(DeviceStatus.init(output:)) { return status }
     throw Objection(message: "the status of corosync-qdevice is not simulated")
   }
 

@@ -1,5 +1,4 @@
 import CorosyncConf
-import CorosyncRuntime
 
 /// A running corosync-qdevice, with the settings that it reads only at its start.
 struct SimulatedDeviceClient {
@@ -17,8 +16,8 @@ struct SimulatedDeviceClient {
 }
 
 extension World.State {
-  /// What `corosync-qdevice-tool` reports; nil if the service is stopped, or the site is not detailed.
-  func deviceStatus(on node: Int) -> DeviceStatus? {
+  /// What `corosync-qdevice-tool` prints; nil if the service is stopped, or the site is not detailed.
+  func deviceStatus(on node: Int) -> String? {
     guard site?.isDetailed == true, nodes[node].device.isRunning,
       let client = votequorum(of: node)?.deviceClient
     else { return nil }
@@ -28,16 +27,15 @@ extension World.State {
       case .highest: "Node with highest node ID"
       case .nodes(let places): "Node with node ID \((places.first ?? 0) + 1)"
       }
-    return DeviceStatus(
-      output: """
-        Model: Net
-        Last poll call: 2026-11-21T04:15:30\(hasVotingDevice(node) ? " (cast vote)" : "")
-        QNetd host: \(client.host ?? ""):5403
-        Algorithm: \(client.isLMS ? "LMS" : "Fifty-Fifty split")
-        Tie-breaker: \(tieBreaker)
-        State: \(site?.isDeviceHostDown == true ? "Connect failed" : "Connected")
+    return """
+      Model: Net
+      Last poll call: 2026-11-21T04:15:30\(hasVotingDevice(node) ? " (cast vote)" : "")
+      QNetd host: \(client.host ?? ""):5403
+      Algorithm: \(client.isLMS ? "LMS" : "Fifty-Fifty split")
+      Tie-breaker: \(tieBreaker)
+      State: \(site?.isDeviceHostDown == true ? "Connect failed" : "Connected")
 
-        """)
+      """
   }
 
   /// The machines whose corosync-qdevice gets a vote; each host of corosync-qnetd decides alone.

@@ -38,29 +38,39 @@ struct DrawnCommand {
   ) {
     self.file = file
     desk = cluster.desk
-    var routes: [Route] = [.command, .command, .command, .command, .command, .apply, .apply]
-    // pmxcfs loads an edit of the shared file by itself.
-    if cluster.fencing != .proxmox { routes += [.reload, .reload] }
-    if cluster.fencing != .proxmox, file.votes.count > 1 {
-      routes += [.sync, .coldRepair, random.pick([.repair, .coldRepair])]
-    }
+    let drawn = DrawnChange.draw(for: file, of: cluster, &random)
+    let canUndo = earlier.contains { [.command, .apply, .sync].contains($0) }
     if earlier.isEmpty, !cluster.exists {
       route = .create
+    } else if canUndo, random.chance(50) {
+      route = .restore
     } else {
-      let canUndo = earlier.contains { [.command, .apply, .sync].contains($0) }
-      route = canUndo && random.chance(50) ? .restore : random.pick(routes)
+      route = random.pick(Self.routes(for: drawn, of: file, cluster.fencing))
     }
-    let drawn = DrawnChange.draw(for: file, of: cluster, &random)
     change = route == .restore || route == .create ? nil : drawn
     edited = random.pick(drawn.applied(to: file).nodes.filter { file.votes[$0] != nil })
     let canComplete =
       switch drawn {
-      case .addNode: cluster.spare == .ready && cluster.fencing != .proxmox
+      case .addNode: cluster.spare == .ready
       case .removeNode: cluster.fencing != .proxmox
       default: true
       }
     isComplete = canComplete && random.chance(50)
     restarts = random.chance(route == .restore ? 35 : 60)
+  }
+
+  /// The routes that can bring a change; the more common ones are listed several times.
+  private static func routes(
+    for change: DrawnChange, of file: DrawnFile, _ fencing: DrawnCluster.Fencing
+  ) -> [Route] {
+    let commands: [Route] = Array(repeating: .command, count: 5) + [.apply, .apply]
+    if fencing == .proxmox {
+      // Nodes join with pvecm, and pmxcfs loads an edit of the shared file by itself.
+      if case .addNode = change { return [.apply] }
+      return commands
+    }
+    let ofOneFile: [Route] = file.votes.count > 1 ? [.sync, .repair, .coldRepair, .coldRepair] : []
+    return commands + [.reload, .reload, .reload] + ofOneFile
   }
 
   var name: String { change.map { "\(route.rawValue) with \($0.name)" } ?? route.rawValue }
