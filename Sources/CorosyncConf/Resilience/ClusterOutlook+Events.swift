@@ -10,21 +10,28 @@ extension ClusterOutlook {
 
   // MARK: Members
 
-  func eventsThatCostMember(unknown: Resilience.Assumption) -> [Event] {
-    let present = presentNodes
-    return present.flatMap { node -> [Event] in
+  func rebootsThatCostMember(unknown: Resilience.Assumption) -> [Event] {
+    let withoutLastingAddress = presentNodes.filter { node in
       let links = nodes[node]?.links ?? []
-      let hasLastingAddress = links.contains { $0.lasts ?? (unknown == .kept) }
-      let reboots: [Event] = links.isEmpty || hasLastingAddress ? [] : [.reboots(node)]
-      let cables = present.count > 1 ? links.onlyCables(unknown: unknown) : []
-      return reboots + cables.map { .cableFails(node, nic: $0) }
+      return !links.isEmpty && !links.contains { $0.lasts ?? (unknown == .kept) }
+    }
+    return withoutLastingAddress.map(Event.reboots)
+  }
+
+  func cablesThatCutOff(unknown: Resilience.Assumption) -> [Event] {
+    let present = presentNodes
+    guard present.count > 1 else { return [] }
+    return present.flatMap { node in
+      (nodes[node]?.links ?? []).onlyCables(unknown: unknown).map {
+        Event.cableFails(node, nic: $0)
+      }
     }
   }
 
   // MARK: Quorum
 
   /// The failures are tried with what runs, and again after a restart of all nodes.
-  var eventsThatCostQuorum: [Event] {
+  var failuresThatCostQuorum: [Event] {
     let present = presentNodes
     guard startsWith.isVoting, !present.isEmpty else { return [] }
     let surveyors = [runningCluster, restartedCluster].map(surveyor)
@@ -34,6 +41,24 @@ extension ClusterOutlook {
     let failures = present.filter { !dispensable.contains($0) }.map(Event.fails)
     let needsDevice = startsWith.device != nil && !surveyors.allSatisfy(\.survivesDevice)
     return failures + (needsDevice ? [.deviceFails] : [])
+  }
+
+  /// A node that is cut off may go on alone, which one that has failed does not.
+  func cutsThatCostQuorum(among cuts: [Event]) -> [Event] {
+    guard startsWith.isVoting, !cuts.isEmpty else { return [] }
+    let present = Set(presentNodes)
+    let needed = [runningCluster, restartedCluster].flatMap { whole in
+      whole.settings.roles(among: present).filter { role in
+        let node = Set(role.nodes.prefix(1).map(\.id))
+        let others = present.subtracting(node)
+        var cluster = whole
+        // The device may be behind the same cable.
+        cluster.form([others, node], device: hasDeviceVote ? others : [])
+        return !cluster.hasQuorum
+      }
+    }
+    let neededNodes = Set<NodeID?>(needed.flatMap(\.nodes).map(\.id))
+    return cuts.filter { neededNodes.contains($0.node) }
   }
 
   /// The settings by which the running daemons count, with the votes that they still expect.

@@ -97,7 +97,7 @@ extension ClusterOutlook {
 
   private var linkCount: Int { nodes.values.map(\.links.count).max() ?? 0 }
 
-  /// The simplest cluster of this size: one vote and one NIC each, lasting addresses, no options,
+  /// The simplest cluster of this size: one vote and one link each, lasting addresses, no options,
   /// and a device that votes if this one has any.
   var plain: ClusterOutlook {
     var settings = QuorumSettings(members: startsWith.members.map { QuorumMember($0.id) })

@@ -15,6 +15,8 @@ package struct Resilience: Sendable {
       case .deviceFails, .split: nil
       }
     }
+
+    package var isOfCable: Bool { if case .cableFails = self { true } else { false } }
   }
 
   package enum Loss: Sendable, Hashable {
@@ -50,9 +52,10 @@ package struct Resilience: Sendable {
 
   init(_ cluster: ClusterOutlook, unknown: Assumption) {
     nodes = Set(cluster.presentNodes)
+    let cuts = cluster.cablesThatCutOff(unknown: unknown)
     let events: [(Loss, [Event])] = [
-      (.member, cluster.eventsThatCostMember(unknown: unknown)),
-      (.quorum, cluster.eventsThatCostQuorum),
+      (.member, cluster.rebootsThatCostMember(unknown: unknown) + cuts),
+      (.quorum, cluster.failuresThatCostQuorum + cluster.cutsThatCostQuorum(among: cuts)),
       (.secondQuorum, cluster.eventsThatGiveSecondQuorum),
       (.recovery, cluster.eventsThatStopRecovery),
     ]
@@ -72,7 +75,8 @@ extension ClusterOutlook {
     let added = now.weaknesses(beyond: Resilience(former, unknown: .lost))
     guard !added.isEmpty, asksForLess(than: former) else { return added }
     let beyondPlain = Set(now.weaknesses(beyond: Resilience(plain, unknown: .lost)).map(\.kind))
-    return added.filter { beyondPlain.contains($0.kind) }
+    // Nothing is known of the cables of a plain cluster.
+    return added.filter { beyondPlain.contains($0.kind) && !$0.event.isOfCable }
   }
 }
 

@@ -150,8 +150,8 @@ extension CheckDescription {
     CheckDescription(
       .noNodeCanFail,
       """
-      The failure of a node would cost quorum, and does not now. That counts the votes that the \
-      daemons still expect, and no vote of an added node whose machine is not ready. Removing a node, \
+      The failure of a node or cable would cost quorum, and does not now. That counts the votes that \
+      the daemons still expect, and no vote of an added node whose machine is not ready. Removing a node, \
       the quorum device or two_node may cost what the same number of nodes with one vote each would \
       lose. The removal of offline nodes only gets a note.
       """),

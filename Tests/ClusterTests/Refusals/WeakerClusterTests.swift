@@ -53,7 +53,7 @@ import Testing
     let comment = try #require(report.firstMatch(of: /# corosync-edit: ignore.*/), "\(report)").0
     try addByHand(String(comment), after: "provider:", on: ["uno", "dos"], in: lab)
     try lab.require("corosync-edit doctor")
-    try lab.require("corosync-edit lint \(Self.file) --select unused-suppression --strict")
+    #expect(try !lab.edit("lint", Self.file).output.contains("unused-suppression"))
   }
 
   @Test func aRestoreOrAReloadLeavesNoTieBreakerPending() throws {
@@ -106,7 +106,7 @@ import Testing
 
     for node in ["uno", "dos"] {
       try lab.require(
-        "systemctl stop corosync && rm /etc/corosync/{corosync.conf,authkey}", on: node)
+        "systemctl stop corosync && rm \(Self.file) /etc/corosync/authkey", on: node)
     }
     try lab.require(
       "corosync-edit create farm --node uno=10.10.0.1 --node dos=10.10.0.2 --node tres=10.10.0.3 "
@@ -176,9 +176,15 @@ import Testing
     defer { lab.takeDown() }
     try lab.require("corosync-edit set 'nodelist.node[name=cuatro].quorum_votes' 0 --yes")
     try lab.require("corosync-edit restore last --yes")
-    try lab.require("corosync-edit node remove tres cuatro --stop --yes")
+    for node in ["cuatro", "tres"] {
+      try lab.require("corosync-edit node remove \(node) --stop --yes")
+    }
     try lab.require("corosync-edit quorum set two_node=0 --yes")
     try lab.require("corosync-edit set 'nodelist.node[name=uno].quorum_votes' 2 --yes")
+
+    // The heavy node could go on alone, which it can't beside a third one.
+    let said = try lab.requireRefusal(of: "node add tres --addr 10.10.0.3", by: Self.spareVote)
+    #expect(said.contains("if the cable of net0 on uno fails"), "\(said)")
   }
 
   // MARK: Lines that don't do what they say

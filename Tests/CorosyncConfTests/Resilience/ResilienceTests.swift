@@ -50,6 +50,17 @@ struct ResilienceTests {
     #expect(added(from: pair, to: pair, fencing: fencing) == [])
   }
 
+  @Test func `a node that is cut off may go on alone`() {
+    func onOneCable(_ file: PlanFile) -> ClusterOutlook {
+      var cluster = ClusterOutlook(file.configuration)
+      for node in cluster.nodes.keys { cluster.nodes[node]?.links = [.init(ports: [9: ["eno1"]])] }
+      return cluster
+    }
+    let added = onOneCable(quorumFile(3, votes: [1: 2]))
+      .weaknesses(addedSince: onOneCable(quorumFile(2, votes: [1: 2])))
+    #expect(added.map(\.event) == [.cableFails(1, nic: "eno1")] && added.map(\.loss) == [.quorum])
+  }
+
   @Test func `the deciding vote may pass to the other node of a pair`() {
     #expect(added(from: quorumFile(2, votes: [1: 2]), to: quorumFile(2, votes: [2: 2])) == [])
     #expect(added(from: quorumFile(2, votes: [1: 2]), to: quorumFile(2)) == [.quorum])

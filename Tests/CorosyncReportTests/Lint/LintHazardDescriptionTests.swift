@@ -135,6 +135,9 @@ struct LintHazardDescriptionTests {
       "no-node-can-fail", to: ExampleBuilder.quorum("expected_votes: 4"), at: "expected_votes",
       "remove expected_votes"),
     Change("consensus-too-short", to: ExampleBuilder.totem("consensus: 900"), at: "900", "remove"),
+    Change(
+      "secauth-overridden", to: ExampleBuilder.totem("secauth: off"), at: "off",
+      "set crypto_cipher"),
     Change("key-not-read", to: ExampleBuilder.totem("tokne: 5000"), at: "tokne", "use \"token\""),
     Change(
       "load-test", to: ExampleBuilder.tail("pload {", "start: yes", "}"), at: "start", "remove"),

@@ -90,6 +90,8 @@ struct Losses {
     }
   }
 
+  func has(_ kind: Kind) -> Bool { causes[kind] != nil }
+
   /// Returns the losses that are new since `before`, and that nobody has asked for.
   ///
   /// A loss is new if more of the nodes that stay cause it, or a new node causes it and no old one

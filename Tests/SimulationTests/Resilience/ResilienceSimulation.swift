@@ -27,7 +27,8 @@ struct ResilienceSimulation {
   /// The ids with which a command is refused because the cluster would survive less.
   private static let idsOfRule: Set = [
     "no-node-can-fail", "address-not-persistent", "tie-breaker-pending",
-    "two-node-without-fencing", "links-share-nic", "device-certificates", "device-option-running",
+    "two-node-without-fencing", "links-share-nic", "node-blocks-recovery", "two-node-on-proxmox",
+    "device-certificates", "device-option-running",
     "device-host-unknown", "device-host-unreachable", "device-package-missing",
     "device-program-missing", "device-not-started",
   ]
@@ -104,11 +105,23 @@ struct ResilienceSimulation {
     let after = state.losses(of: file, fencing: cluster.fencing, keepsUnknown: true)
     let added = after.additions(since: before) { .ofPlainCluster($0, results: world.results) }
     result.story += added.flatMap(\.examples).map { "NEW LOSS: \($0)" }
+    if added.isEmpty, isForBrokenPromise(forced, after) {
+      return (.notJudged(reason: "a device that is needed gets no vote"), after)
+    }
     if !forced.isEmpty {
       return (added.isEmpty ? .needlesslyRefused(ids: forced) : .rightlyRefused, after)
     }
     guard let loss = added.first(where: \.kind.mustRefuse) else { return (.accepted, after) }
     return (.addsLoss(loss.kind), after)
+  }
+
+  /// True if a device was refused that gives no vote, although the cluster needs it.
+  ///
+  /// The cluster may be no weaker than before. But the device does not do what the file says, and
+  /// that is refused by another rule.
+  private func isForBrokenPromise(_ forced: [String], _ after: Losses) -> Bool {
+    !forced.isEmpty && forced.allSatisfy { $0.hasPrefix("device-") }
+      && !state.hasVotingDevice(cluster.desk) && after.has(.init(event: .failure, cost: .quorum))
   }
 
   /// True if the cluster runs another file than before, whatever the command's exit status says.

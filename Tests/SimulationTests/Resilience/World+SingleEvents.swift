@@ -157,13 +157,8 @@ extension World.State {
   /// True if the daemons differ in their tie breakers, or in the host of the device.
   private func disagreeOnTies(_ present: [Int]) -> Bool {
     let daemons = present.filter { nodes[$0].corosync.isRunning }.compactMap(votequorum(of:))
-    let winners = daemons.map { daemon -> Int? in
-      present.first {
-        daemon.tieBreaker.favors([$0], after: Set(present), lastMajority: Set(present))
-      }
-    }
     let hosts = daemons.compactMap { $0.deviceClient?.host }
-    return Set(winners).count > 1 || Set(hosts).count > 1
+    return Set(daemons.map(\.tieBreaker)).count > 1 || Set(hosts).count > 1
   }
 }
 

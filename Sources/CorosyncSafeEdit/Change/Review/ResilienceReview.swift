@@ -31,7 +31,8 @@ struct ResilienceReview {
       .flatMap { $0.kind == .accepted ? Objection($0) : nil }
     let objections =
       [
-        ofQuorum, objection(toSplitIn: weaknesses, pacemaker),
+        ofQuorum ?? objection(toCutBetween: before, after),
+        objection(toSplitIn: weaknesses, pacemaker),
         objection(toRecoveryIn: weaknesses, after),
       ].compactMap(\.self) + objectionsToNewLinks
     var review = ChangeReview(
@@ -68,30 +69,74 @@ struct ResilienceReview {
       advice: change.new.adviceToPrepare(after.absentNodes))
   }
 
-  private var objectionsToNewLinks: [Objection] {
-    LinkRisks(file: change.new, endpoints: added.endpoints).objections(comparedTo: change.old) {
-      guard let state = change.state, var reach = change.reach else { return [:] }
-      reach.isInteractive = false
-      let members = change.old.nodes(in: state.joinedIDs)
-      let machines = reach.machinesOrFailures(
-        at: members.map { reach.destination(of: $0) }, from: state.localNode,
-        state: change.store.journal.directory.path)
-      var endpoints: LinkRisks.Endpoints = [:]
-      for case (let id?, .success(let machine)) in zip(members.map(\.id?.value), machines) {
-        endpoints[id] = machine.endpoints(of: id, at: state.addressesInUse)
-      }
-      return endpoints
+  /// Returns the objection if a node that is cut off could go on alone, and no side can afterwards.
+  private func objection(toCutBetween before: ClusterOutlook, _ after: ClusterOutlook) -> Objection?
+  {
+    func cut(from before: ClusterOutlook, to after: ClusterOutlook) -> Resilience.Event? {
+      after.weaknesses(addedSince: before).first { $0.loss == .quorum && $0.event.isOfCable }?.event
     }
+    let keepsLinks =
+      change.old.links == change.new.links && change.old.links(movedIn: change.new).isEmpty
+    // The members are asked for their NICs only if the answer can matter.
+    guard keepsLinks, cut(from: before.withOneCableEach, to: after.withOneCableEach) != nil
+    else { return nil }
+    let endpoints = endpointsOfMembers()
+    let ofAllNodes = endpoints.merging(added.endpoints) { own, _ in own }
+    guard
+      case .cableFails(let node, let nic?) = cut(
+        from: before.knowing(endpoints, of: change.old),
+        to: after.knowing(ofAllNodes, of: change.new))
+    else { return nil }
+    return Objection(
+      forcedBy: RuleID.noNodeCanFail,
+      "if the cable of \(escaped(nic)) on \(change.new.label(of: node)) fails, neither side keeps "
+        + "quorum",
+      advice: "give every node one vote in the same change, with \"corosync-edit edit\", or first "
+        + "add a link on another NIC")
   }
 
-  /// Returns the reason why a pair is left without `two_node`.
+  private var objectionsToNewLinks: [Objection] {
+    LinkRisks(file: change.new, endpoints: added.endpoints)
+      .objections(comparedTo: change.old, endpointsOfMembers)
+  }
+
+  /// Returns the ends of the running links on the members that can be asked.
+  private func endpointsOfMembers() -> LinkRisks.Endpoints {
+    guard let state = change.state, var reach = change.reach else { return [:] }
+    reach.isInteractive = false
+    let members = change.old.nodes(in: state.joinedIDs)
+    let machines = reach.machinesOrFailures(
+      at: members.map { reach.destination(of: $0) }, from: state.localNode,
+      state: change.store.journal.directory.path)
+    var endpoints: LinkRisks.Endpoints = [:]
+    for case (let id?, .success(let machine)) in zip(members.map(\.id?.value), machines) {
+      endpoints[id] = machine.endpoints(of: id, at: state.addressesInUse)
+    }
+    return endpoints
+  }
+
+  /// Returns what disabled fencing means for a pair that the change makes.
   private func notes(on pacemaker: PacemakerFacts?) -> [String] {
+    guard let property = pacemaker?.propertyDisablingFencing else { return [] }
     let (old, new) = (QuorumSettings(change.old), QuorumSettings(change.new))
-    let losesThirdVote = new.needsTwoNode && (old.members.count > 2 || old.device != nil)
-    guard losesThirdVote, let property = pacemaker?.propertyDisablingFencing else { return [] }
+    let cause = "Pacemaker has fencing disabled (\(property))"
+    if old.members.count < 2, new.isTwoNodeInEffect {
+      return ["\(cause), so if the two nodes lose contact, both run all resources"]
+    }
+    guard new.needsTwoNode, old.members.count > 2 || old.device != nil else { return [] }
     return [
-      "two_node stays off, because Pacemaker has fencing disabled (\(property)); if either node "
-        + "fails, the other stops all resources"
+      "two_node stays off, because \(cause); if either node fails, the other stops all resources"
     ]
+  }
+}
+
+extension ClusterOutlook {
+  /// This cluster as it would be if one cable cut each node off.
+  fileprivate var withOneCableEach: ClusterOutlook {
+    var cluster = self
+    for (id, machine) in nodes {
+      cluster.nodes[id]?.links = machine.links.map { _ in Link(ports: [id: [""]]) }
+    }
+    return cluster
   }
 }

@@ -18,9 +18,10 @@ struct LinkRisks {
   func objections<Failure>(
     comparedTo former: Configuration?, _ formerEndpoints: () throws(Failure) -> Endpoints
   ) throws(Failure) -> [Objection] {
-    let after = ClusterOutlook(file, links: endpoints)
+    let after = ClusterOutlook(file).knowing(endpoints, of: file)
     guard Resilience(after).weaknesses.contains(where: { $0.loss == .member }) else { return [] }
-    let before = ClusterOutlook(former ?? Configuration(Document("")), links: try formerEndpoints())
+    let old = former ?? Configuration(Document(""))
+    let before = ClusterOutlook(old).knowing(try formerEndpoints(), of: old)
     return after.weaknesses(addedSince: before).filter { $0.loss == .member }
       .compactMap { objection(to: $0.event) }
   }
@@ -51,14 +52,15 @@ struct LinkRisks {
 }
 
 extension ClusterOutlook {
-  /// Takes the cluster of a file, with what its nodes have told of their links.
-  fileprivate init(_ file: Configuration, links endpoints: LinkRisks.Endpoints) {
-    self.init(file)
+  /// Returns this cluster of a file with what its nodes have told of their links.
+  func knowing(_ endpoints: LinkRisks.Endpoints, of file: Configuration) -> ClusterOutlook {
+    var cluster = self
     for (node, own) in endpoints {
-      nodes[node]?.links = file.links.map { link in
+      cluster.nodes[node]?.links = file.links.map { link in
         own.first { $0.link == link.rawValue }.map(Link.init) ?? Link()
       }
     }
+    return cluster
   }
 }
 
