@@ -74,7 +74,9 @@ enum DeviceTask: Codable, Hashable, Sendable {
     # Has a tool read a file with the input, which is no secret. A tool in a container shares
     # only /tmp with its host, and may run as another user.
     reading() {
-      i=$(mktemp /tmp/qdevice.XXXXXX) && chmod 644 "$i" && cat >"$i" || exit 1
+      i=$(mktemp /tmp/qdevice.XXXXXX 2>/dev/null) ||
+        { i=/tmp/qdevice.$$ && [ ! -e "$i" ] && (set -C; : >"$i"); } || exit 1
+      chmod 644 "$i" && cat >"$i" || exit 1
       o=$("$@" -c "$i" 2>&1); r=$?
       rm -f "$i"
       [ "$r" = 0 ] || { echo "$o"; exit 1; }

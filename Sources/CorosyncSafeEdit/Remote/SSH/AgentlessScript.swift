@@ -1,5 +1,4 @@
 import CorosyncStore
-import FoundationEssentials
 
 /// A script for `sh` that root runs on another machine over ssh, without this program.
 struct AgentlessScript: Sendable {
@@ -39,25 +38,47 @@ struct AgentlessScript: Sendable {
 
   private func run(over route: SSHTargetWithOptions) -> Outcome {
     typealias Failure = NodeConnection.Failure
-    // The script is sent as base64, so that no shell on the way interprets it.
-    let code = Data(text.utf8).base64EncodedString()
-    let command = "\(SSHCommand.markingStart); exec sh -c \"$(echo \(code) | base64 -d)\""
     let seconds = SSHCommand.loginSeconds + limit
-    let arguments = route.arguments + [SSHCommand.asRoot(command)]
-    let mark = Array("\(SSHCommand.startMark)\n".utf8)
+    let arguments = route.arguments + [command]
     let result: ExternalProgram.Result
     do {
       result = try ExternalProgram("ssh", arguments, input: .bytes(input), limit: seconds).run()
     } catch .timedOut(_, _, let output) {
-      let hasBegun = output.contains(mark)
+      let hasBegun = output.contains(Self.mark)
       return .failure(
         Failure(reason: "no answer within \(seconds) s", kind: hasBegun ? .machine : .address))
     } catch {
       return .failure(Failure(reason: error.description, kind: .address))
     }
-    let start = result.output.firstRange(of: mark)?.upperBound
+    return outcome(of: result)
+  }
+
+  private static let mark = Array("\(SSHCommand.startMark)\n".utf8)
+
+  /// The command for the login shell, which needs only a POSIX shell on the machine.
+  ///
+  /// The script is sent as a format of printf(1) with octal escapes, so that no shell on the way
+  /// interprets it. It prints the start mark itself, which proves that it has arrived.
+  var command: String {
+    let format = "\(SSHCommand.markingStart)\n\(text)".utf8.map { byte in
+      let character = Character(Unicode.Scalar(byte))
+      let isPlain = character.isLetter || character.isNumber || " ./:=_-".contains(character)
+      if character.isASCII, isPlain { return String(character) }
+      return "\\\(byte >> 6)\(byte >> 3 & 7)\(byte & 7)"
+    }
+    return SSHCommand.asRoot("exec sh -c \"$(printf \"\(format.joined())\")\"")
+  }
+
+  /// Returns what the ``command`` has printed, or the reason why it has failed.
+  func outcome(of result: ExternalProgram.Result) -> Outcome {
+    typealias Failure = NodeConnection.Failure
+    let start = result.output.firstRange(of: Self.mark)?.upperBound
     let output = Array(result.output[(start ?? 0)...])
-    if result.isSuccess { return .success(output) }
+    if result.isSuccess {
+      guard start == nil else { return .success(output) }
+      let reason = "the login succeeded, but its shell did not run the command"
+      return .failure(Failure(reason: result.explaining(reason), kind: .machine))
+    }
     let printed = String(decoding: output, as: UTF8.self)
     var failure = Failure(of: result, loginMessage: printed.lastLine)
     let reason = explainsFailure ? ProgramComplaint(printed)?.text : printed.lastLine
