@@ -23,12 +23,17 @@ struct DaemonCreatedKeyFilter {
   func isFilledIn(_ key: CmapKey) -> Bool {
     // The daemon records here which resources it watches.
     if key.hasPrefix("resources.") { return true }
+    // The parser stores the keys that it does not know as strings, so this is one of a newer daemon.
+    if Self.isUnknown(key), let value = map[key], value.stringBytes == nil { return true }
     return switch transport {
     case .text("udp")?: isOfInterface(key, ["mcastaddr", "mcastport"]) || isDerivedNodeID(key)
     case .text("udpu")?: isDerivedNodeID(key)
     default: false
     }
   }
+
+  /// True if no known release reads or sets the key, so that a newer daemon may have added it.
+  static func isUnknown(_ key: CmapKey) -> Bool { Catalogue.key(for: key) == nil }
 
   private func isOfInterface(_ key: CmapKey, _ names: [String]) -> Bool {
     key.hasPrefix("totem.interface.") && names.contains { key.description.hasSuffix(".\($0)") }

@@ -65,8 +65,17 @@ struct ExpectedCmap {
 
   /// Returns the keys of a daemon's map whose values differ from the expected ones, sorted.
   func differences(in map: [CmapKey: CmapValue]) -> [CmapKey] {
-    let wrong = present.filter { map[$0.key] != $0.value }.map(\.key)
-    return (wrong + absent.filter { map[$0] != nil }).sorted()
+    let wrong = present.filter { key, value in
+      guard let loaded = map[key] else { return true }
+      if loaded == value { return false }
+      // A newer daemon may know the key as a number.
+      return !DaemonCreatedKeyFilter.isUnknown(key) || loaded.description != value.description
+    }
+    let remaining = absent.filter { key in
+      guard let loaded = map[key] else { return false }
+      return !DaemonCreatedKeyFilter.isUnknown(key) || loaded.stringBytes != nil
+    }
+    return (Array(wrong.keys) + remaining).sorted()
   }
 
   /// Returns the keys whose new values come into effect only when the daemon starts, sorted.
@@ -77,13 +86,15 @@ struct ExpectedCmap {
   /// Returns the keys that a reload would remove from a daemon's map, sorted.
   ///
   /// The file does not have them, and the daemon did not create them. Keys of `uidgid` are left
-  /// out, because they can come from files in `uidgid.d`.
+  /// out, because they can come from files in `uidgid.d`. So are unknown keys, because a newer
+  /// daemon may have created them.
   func surplus(in map: [CmapKey: CmapValue]) -> [CmapKey] {
     let own = DaemonCreatedKeyFilter(map)
     return map.keys.filter { key in
       guard Self.isInAny(Self.cleared, key), !key.hasPrefix("uidgid.") else { return false }
       let isInFile = present[key] != nil || atStart[key] != nil
-      return !isInFile && !own.isMade(key) && !own.isFilledIn(key)
+      if isInFile || DaemonCreatedKeyFilter.isUnknown(key) { return false }
+      return !own.isMade(key) && !own.isFilledIn(key)
     }.sorted()
   }
 }

@@ -24,6 +24,29 @@ import Testing
     #expect(Self.differences(Self.map(TwinBench.old), new: TwinBench.old).isEmpty)
   }
 
+  @Test(arguments: [CmapValue.uint32(1397), .text("1397")])
+  func `a key that a newer daemon adds is no edit`(value: CmapValue) {
+    let file = Self.configuration(TwinBench.old)
+    var map = Self.map(TwinBench.old)
+    map["totem.negotiated_mtu"] = value
+    #expect(ExpectedCmap(reloading: file, over: file).surplus(in: map).isEmpty)
+    #expect(RunningConfiguration.match(file, with: map, isDamaged: false) == .exact)
+    map["totem.max_messages"] = .uint32(20)
+    #expect(RunningConfiguration.match(file, with: map, isDamaged: false) == .different)
+  }
+
+  @Test func `a number that a newer daemon adds stays out of the file, and can be removed from it`()
+  {
+    var map = Self.map(TwinBench.old)
+    map["totem.negotiated_mtu"] = .uint32(1397)
+    let running = Configuration(
+      cmap: map, release: .newest, besides: Self.configuration(TwinBench.old))
+    #expect(running.projection["totem.negotiated_mtu"] == nil)
+    let withKey = TwinBench.old + "totem {\nnegotiated_mtu: 1397\n}\n"
+    #expect(Self.differences(map, new: withKey).isEmpty)
+    #expect(Self.differences(map, new: TwinBench.old, old: withKey).isEmpty)
+  }
+
   @Test func hasTheNewValues() {
     let new = TwinBench.content(token: 5000, version: 8)
     #expect(Self.differences(Self.map(new), new: new).isEmpty)
