@@ -66,6 +66,29 @@ struct LinkCauseTests {
     #expect(text.contains("check its console"), "\(text)")
   }
 
+  @Test(arguments: [true, false])
+  func `a link whose address is on a tunnel names it`(answersSSH: Bool) {
+    var answers = Answers()
+    for node: UInt32 in 1...3 {
+      let route = LinkEndpoint.Route(
+        nics: [], bond: nil, bypassesInterface: false, mtu: 1420, tunnels: ["wg0"])
+      answers.states[node]?.linkEndpoints = [
+        LinkEndpoint(
+          link: 0, address: "10.0.0.\(node)", prefixLength: 24, interfaces: ["wg0"],
+          routes: [1: route, 2: route, 3: route], origin: .unknown)
+      ]
+    }
+    for node: UInt32 in [1, 2] {
+      answers.cut(node, 3)
+      answers.members(of: node, [1, 2])
+    }
+    answers.members(of: 3, [3])
+    if !answersSSH { answers.states[3] = nil }
+    let text = text(of: answers)
+    #expect(text.contains("link 0 runs over the tunnel wg0: check the tunnel's peers"), "\(text)")
+    if answersSSH { #expect(!text.contains("cable"), "\(text)") }
+  }
+
   @Test func aBondWithoutAllItsMembersIsANote() {
     var answers = Answers()
     let bond = DegradedBond(name: "bond0", membersWithoutCarrier: ["eth2"])

@@ -33,7 +33,10 @@ struct IsolationText {
   }
 
   private var adviceOnHardware: String {
-    let hardware = "unless they are all powered off, check its NIC, cable, switch port and VLAN"
+    let tunnels = LinkTunnels(on: paths.map { (own, $0) })
+    let hardware =
+      "unless they are all powered off, "
+      + (tunnels?.advice ?? "check its NIC, cable, switch port and VLAN")
     switch paths.compactMap(\.echo?.refusal).first {
     case .noRoute: return "it has no route to them: check \"ip addr\" and \"ip route\""
     case .firewall:

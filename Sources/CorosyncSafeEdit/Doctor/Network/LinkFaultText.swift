@@ -86,7 +86,9 @@ struct LinkFaultText {
     }
   }
 
-  private var partsToCheck: String {
+  private var partsToCheck: String { LinkTunnels(below: fault)?.advice ?? hardwareToCheck }
+
+  private var hardwareToCheck: String {
     switch fault.scope {
     case .node where doOthersWork && !haveOthersLostLinks:
       "check its NIC, cable and switch port: the other nodes have no problem with each other"

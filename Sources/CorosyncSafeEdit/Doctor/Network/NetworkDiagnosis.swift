@@ -15,6 +15,9 @@ struct NetworkDiagnosis {
   /// The routes that may explain the silence of the ``silentNodes``, by the ids of these nodes.
   private(set) var detours: [UInt32: RouteDetours] = [:]
 
+  /// The tunnels through which those nodes should be heard.
+  private(set) var tunnels: [UInt32: LinkTunnels] = [:]
+
   /// The links on which corosync's port is blocked between some nodes.
   private(set) var blockedLinks: Set<LinkNumber> = []
 
@@ -192,7 +195,10 @@ struct NetworkDiagnosis {
       whole.paths.contains(where: \.isAnswered) || silent.contains(where: \.mayHaveOtherKey)
     guard areAllOthersSilent, !hasSignOfLife, let own = network.nodes.first, own.watch != nil else {
       silentNodes = Set(silent.map(\.id))
-      for id in silentNodes { detours[id] = RouteDetours(to: id, in: whole) }
+      for id in silentNodes {
+        detours[id] = RouteDetours(to: id, in: whole)
+        tunnels[id] = LinkTunnels(to: id, in: whole)
+      }
       return
     }
     let cause = IsolationText(own: own, others: silent).cause

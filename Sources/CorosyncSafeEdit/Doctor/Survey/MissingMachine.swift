@@ -15,7 +15,8 @@ struct MissingMachine {
   func cause(in network: NetworkDiagnosis) -> Cause? {
     guard let node, let id = node.id?.value else { return silence }
     if network.silentNodes.contains(id.rawValue), !survey.isMember(node) {
-      return possibleReinstallation(of: node) ?? silence(behind: network.detours[id.rawValue])
+      return possibleReinstallation(of: node)
+        ?? silence(behind: network.detours[id.rawValue], network.tunnels[id.rawValue])
     }
     guard let failure else { return nil }
     let offline = survey.machines.compactMap(\.diagnostics?.proxmox?.offlineNodes)
@@ -54,9 +55,10 @@ struct MissingMachine {
         + "\(removal); and then on \(escaped(label)): \(joining)")
   }
 
-  /// Returns the ``silence``, and names first the routes that may keep packets from the machine.
-  private func silence(behind detours: RouteDetours?) -> Cause {
+  /// Returns the ``silence``, with the routes and tunnels that may keep packets from the machine.
+  private func silence(behind detours: RouteDetours?, _ tunnels: LinkTunnels?) -> Cause {
     var cause = silence
+    if let tunnels, let advice = cause.advice { cause.advice = "\(advice); \(tunnels.advice)" }
     if let detours, let advice = cause.advice { cause.advice = detours.advice(otherwise: advice) }
     return cause
   }
