@@ -10,10 +10,16 @@ final class LinkWatcher {
   private static let secondsOfFirstLook = 1.5
 
   /// The time for a little more than two of corosync's own pings, but from 4.5 to 7 seconds.
-  private var secondsOfSecondLook: Double {
+  private var secondsOfSecondLook: Double { min(max(4.5, secondsOfTwoPings), 7) }
+
+  /// The time after the first look in which a dead node would have shown a sign of life.
+  private var secondsOfLookAtDeadNodes: Double {
+    min(max(2, secondsOfTwoPings), secondsOfSecondLook)
+  }
+
+  private var secondsOfTwoPings: Double {
     let milliseconds = configuration.timers.pings.values.map(\.interval.rawValue).max() ?? 0
-    let twoPings = 2.2 * Double(milliseconds) / 1000
-    return min(max(4.5, twoPings), 7)
+    return 2.2 * Double(milliseconds) / 1000
   }
 
   /// The time between two small pings on one path, with few paths and with many.
@@ -120,8 +126,17 @@ final class LinkWatcher {
       let silent = paths.filter(\.isSilent).compactMap(\.remote)
       // Silent addresses are probed during the second look, so that dead ones cost no time
       // afterwards.
-      let answering = network.answering(silent, within: .seconds(4))
-      members = look(for: secondsOfSecondLook)
+      let isBrief = showsOnlyDeadNodes(besides: members)
+      let answering = network.answering(silent, within: .seconds(isBrief ? 2 : 4))
+      var remaining = secondsOfSecondLook
+      if isBrief, retransmits(since: retransmitsAtStart) == 0 {
+        members = look(for: secondsOfLookAtDeadNodes)
+        let isSettled =
+          showsOnlyDeadNodes(besides: members) && retransmits(since: retransmitsAtStart) == 0
+          && answering.value.isEmpty
+        remaining = isSettled ? 0 : remaining - secondsOfLookAtDeadNodes
+      }
+      if remaining > 0 { members = look(for: remaining) }
       deadAddresses = Set(silent).subtracting(answering.value)
     }
     let seconds = (clock.uptime() - start) / .seconds(1)
@@ -132,6 +147,17 @@ final class LinkWatcher {
       paths: paths, seconds: seconds,
       retransmits: daemonAnswers ? retransmits(since: retransmitsAtStart) : 0, pauses: pauses(),
       isProlonged: isProlonged, isHeldUp: isDaemonBusy && isAlive())
+  }
+
+  /// True if some nodes show no sign of life on any path, and all paths to the members are sound.
+  ///
+  /// Such paths have no rate of loss that a longer look would have to measure.
+  private func showsOnlyDeadNodes(besides members: Set<UInt32>?) -> Bool {
+    guard let members, paths.contains(where: { !members.contains($0.peer) }) else { return false }
+    return paths.allSatisfy { path in
+      if members.contains(path.peer) { return !path.needsSecondLook }
+      return path.isSilent && !path.answersARP && path.arpQuestions == 0 && path.pingsReceived == 0
+    }
   }
 
   /// Prolongs a finished watch by another long look, and returns the paths with all pings so far.
