@@ -79,6 +79,21 @@ import Testing
     }
   }
 
+  @Test func `the verdict promises no takeover by a node that Pacemaker lacks`() {
+    var pair = Self.cluster(votes: [1, 1], online: [1, 2], needed: 1, options: "two_node: 1")
+    pair.offlineInPacemaker = [2]
+    #expect(
+      pair.verdict
+        == ColoredLine(
+          "demo: quorate, 2 of 2 nodes online, dos not online in Pacemaker, only dos may fail",
+          .yellow))
+    var three = Self.cluster(online: [1, 2, 3])
+    three.offlineInPacemaker = [3]
+    #expect(three.verdict.text.hasSuffix("tres not online in Pacemaker, tolerates 1 node failure"))
+    three.offlineInPacemaker = [1, 2, 3]
+    #expect(three.verdict.text.hasSuffix("uno, dos and tres not online in Pacemaker"))
+  }
+
   @Test func `the verdict names the node that may fail if not every one may`() {
     #expect(
       Self.cluster(votes: [2, 1], online: [1, 2]).verdict.text

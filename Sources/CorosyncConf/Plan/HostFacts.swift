@@ -89,6 +89,9 @@ package struct HostFacts: Sendable, Hashable {
     /// The reads that failed while these facts were gathered, one clause each.
     package var workloadReadFailures: [String] = []
 
+    /// The failure to ask the running Pacemaker for its CIB, as one clause; nil if there was none.
+    package var cibReadFailure: String?
+
     /// Creates a machine from its node id and the addresses of its interfaces.
     package init(node: NodeID, addresses: [IPAddress]) {
       self.node = node

@@ -28,6 +28,11 @@ package struct FileWithClusterState {
     (runningVotes ?? state.map { RunningVotes(of: configuration, in: $0) })?.live
   }
 
+  /// The members that would take over no resources, because they are not online in Pacemaker.
+  ///
+  /// Empty without Pacemaker, and if it was not asked.
+  package var offlineInPacemaker: Set<NodeID> = []
+
   /// The votes that the members run; nil if only the file and the ``state`` are known.
   var runningVotes: RunningVotes?
 

@@ -9,6 +9,15 @@ struct PmxcfsGroups {
   private var ofFiles: Set<NodeID> = []
   private var ofStatus: Set<NodeID> = []
 
+  /// Reads the output of the tool; throws unless it has the known columns.
+  init(output: String) throws(Objection) {
+    let header = output.prefix { $0 != "\n" }.split(whereSeparator: \.isWhitespace)
+    guard header.starts(with: ["Group", "Name", "PID", "Node", "ID"]), output.hasSuffix("\n") else {
+      throw Objection(message: "corosync-cpgtool printed no table of groups, PIDs and node ids")
+    }
+    self.init(listing: output)
+  }
+
   /// Reads the name of each group, and below it an indented line "PID NODEID (…)" for each member.
   init(listing: String) {
     var group: Substring = ""
@@ -39,21 +48,37 @@ struct PmxcfsGroups {
   }
 
   /// Returns those of some members that stay ``unsynchronized``; throws if corosync can't be asked.
-  static func unsynchronizedNodes(among members: Set<NodeID>) throws(Objection) -> Set<NodeID> {
-    try nodesStayingUnsynchronized(among: members, on: SystemClock(), asking: here)
+  ///
+  /// `local` is this node.
+  static func unsynchronizedNodes(among members: Set<NodeID>, from local: NodeID) throws(Objection)
+    -> Set<NodeID>
+  {
+    try nodesStayingUnsynchronized(
+      among: members, joined: ProxmoxMembers.here()?.hasJoined == true ? local : nil,
+      on: SystemClock(), asking: here)
   }
 
   /// Returns the same for any machine, whose corosync `groups` asks.
+  ///
+  /// `joined` is a node whose pmxcfs says that it is in the cluster. A listing without that node
+  /// was not understood, and proves nothing about the others.
   static func nodesStayingUnsynchronized(
-    among members: Set<NodeID>, on clock: any StoreClock,
+    among members: Set<NodeID>, joined: NodeID?, on clock: any StoreClock,
     asking groups: () throws(Objection) -> PmxcfsGroups
   ) throws(Objection) -> Set<NodeID> {
     var suspects = members
+    var isUnderstood = false
     // A pmxcfs that is joining tries each group every 5 seconds.
     _ = try clock.poll(every: .milliseconds(500), within: .seconds(6)) {
       () throws(Objection) -> Bool? in
-      suspects.formIntersection(try groups().unsynchronized)
+      let listed = try groups()
+      if let joined, !listed.ofStatus.contains(joined) { return nil }
+      isUnderstood = true
+      suspects.formIntersection(listed.unsynchronized)
       return suspects.isEmpty ? true : nil
+    }
+    guard isUnderstood else {
+      throw Objection(message: "corosync-cpgtool does not list the pmxcfs of this node")
     }
     return suspects
   }
@@ -69,6 +94,6 @@ struct PmxcfsGroups {
     guard result.isSuccess else {
       throw Objection(message: result.explaining("corosync-cpgtool failed"))
     }
-    return PmxcfsGroups(listing: result.text)
+    return try PmxcfsGroups(output: result.text)
   }
 }

@@ -17,15 +17,25 @@ struct ProxmoxHAState {
     }
 
     let disarm: DisarmState?
+    let masterNode: String?
     let serviceStatus: [String: Resource]?
 
-    /// The nodes with a resource for which the LRM must keep its watchdog open.
-    var busyNodes: Set<String> {
-      let resources = (serviceStatus ?? [:]).values
-      let active = resources.filter {
-        !["stopped", "freeze", "error", "request_start"].contains($0.state)
+    /// False if the list of resources, which every manager writes, was not found.
+    var isUnderstood: Bool {
+      guard let serviceStatus else { return masterNode == nil }
+      return serviceStatus.values.allSatisfy { $0.node != nil }
+    }
+
+    /// True if a node may have a resource for which its LRM must keep the watchdog open.
+    func isBusy(_ node: String) -> Bool {
+      (serviceStatus ?? [:]).values.contains { resource in
+        if ["stopped", "freeze", "error", "request_start"].contains(resource.state) {
+          return false
+        }
+        let hasUnknownTarget =
+          resource.target == nil && ["migrate", "relocate"].contains(resource.state)
+        return resource.node == node || resource.target == node || hasUnknownTarget
       }
-      return Set(active.compactMap(\.node) + active.compactMap(\.target))
     }
   }
 
@@ -37,13 +47,18 @@ struct ProxmoxHAState {
     /// The seconds since 1970 at which the agent wrote this, which it does every few seconds.
     let timestamp: Double?
 
-    /// An agent that was stopped, or whose node has died, leaves its last state behind.
-    func hasWatchdog(at now: UTCTime, isBusy: Bool) -> Bool {
-      if let timestamp, Double(now.secondsSince1970) - timestamp > 10 * 60 { return false }
+    /// True if the agent has not written for a while, or if its clock is behind.
+    func isOutdated(at now: UTCTime) -> Bool {
+      timestamp.map { Double(now.secondsSince1970) - $0 > 10 * 60 } ?? false
+    }
+
+    /// False only for the states in which an agent is known to have closed its watchdog.
+    func mayHaveWatchdog(isBusy: Bool) -> Bool {
+      if state == "wait_for_agent_lock" { return false }
       // In maintenance mode, an agent closes its watchdog once the node is empty.
       if state == "maintenance", !isBusy { return false }
-      return ["active", "maintenance", "lost_agent_lock"].contains(state)
-        && !["restart", "shutdown", "reboot"].contains(mode)
+      // An agent that was stopped leaves its last state behind.
+      return !["restart", "shutdown", "reboot"].contains(mode)
     }
   }
 
@@ -68,16 +83,24 @@ struct ProxmoxHAState {
       }
     }
     let manager = read("/etc/pve/ha/manager_status", as: ManagerStatus.self)
+    if manager?.isUnderstood == false {
+      files.recordFailure(of: "/etc/pve/ha/manager_status", "unexpected content")
+    }
     nodesOfResources = manager?.serviceStatus?.compactMapValues(\.node) ?? [:]
     isDisarmRequested = manager?.disarm != nil
     if files.exists("/run/watchdog-mux.active") {
       isArmed = true
     } else if let manager, manager.disarm?.state != "disarmed" {
       let now = SystemClock().now()
-      let busyNodes = manager.busyNodes
       isArmed = Self.nodesOfCluster(in: files).contains { node in
-        let status = read("/etc/pve/nodes/\(node)/lrm_status", as: LRMStatus.self)
-        return status?.hasWatchdog(at: now, isBusy: busyNodes.contains(node)) == true
+        guard let status = read("/etc/pve/nodes/\(node)/lrm_status", as: LRMStatus.self),
+          status.mayHaveWatchdog(isBusy: manager.isBusy(node))
+        else { return false }
+        guard status.isOutdated(at: now) else { return true }
+        // A dead node leaves its last state behind, and without quorum no agent can write. Neither
+        // may block a rescue.
+        guard let bytes = files.bytes(of: "/etc/pve/.members") else { return false }
+        return ProxmoxMembers(bytes)?.mayBeQuorateMember(node) ?? true
       }
     } else {
       isArmed = false

@@ -69,9 +69,15 @@ package struct ClusterStatus {
     unfinishedWork: UnfinishedWork? = nil, asksMembers: Bool, investigates: Bool
   ) throws(SafeEditError) -> ClusterStatus {
     let isRunning = cluster.state != nil
+    let workloads = isRunning ? workloads() : Workloads()
     var status = ClusterStatus(
       of: cluster, removedNames: editor.removedNames(in: cluster),
-      workloads: isRunning ? workloads().descriptions : [], unfinishedWork: unfinishedWork)
+      workloads: workloads.descriptions, unfinishedWork: unfinishedWork)
+    if let state = cluster.state {
+      status.cluster.offlineInPacemaker = workloads.membersOfflineInPacemaker(in: state) {
+        editor.localNode.setup.machine?.shouldRunPacemaker(with: cluster.configuration) == true
+      }
+    }
     if !editor.store.isOfProxmox {
       status.taskBeforeUpgrade = cluster.configuration.taskBeforeUpgrade
     }
@@ -175,6 +181,7 @@ package struct ClusterStatus {
       "nodes": nodes, "taskBeforeUpgrade": taskBeforeUpgrade,
       "problems": joinCheck?.problems, "commands": joinCheck?.commands,
       "restartNeeded": restartNeeded, "workloads": workloads,
+      "offlineInPacemaker": cluster.offlineInPacemaker.sorted().map(\.rawValue),
       "unfinished": unfinishedWork.map { UnfinishedWorkAdvisor($0).json },
     ]
   }

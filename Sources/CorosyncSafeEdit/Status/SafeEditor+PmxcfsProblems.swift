@@ -26,7 +26,8 @@ extension SafeEditor {
     }
     guard localMachine.proxmoxMembers() != nil else { return problems }
     do {
-      let left = try localMachine.unsynchronizedPmxcfs(among: running.state.joinedIDs)
+      let left = try localMachine.unsynchronizedPmxcfs(
+        among: running.state.joinedIDs, from: running.state.localNode)
       for node in running.configuration.nodes(in: left) {
         let isOwn = node.id?.value == running.state.localNode
         problems.append(problem(PmxcfsState.Absence.left.message, on: isOwn ? nil : node.label))

@@ -34,6 +34,11 @@ package struct PacemakerFacts: Codable, Sendable, Hashable {
   /// The values of the properties that enable fencing, by their names; nil if none is set.
   private var fencingSwitches: [String: String]?
 
+  /// The failure to ask the running Pacemaker, as one escaped clause; nil if there was none.
+  ///
+  /// The other properties are then those of its file, which may be outdated.
+  private(set) var queryFailure: String?
+
   /// True unless Pacemaker is known to be stopped on this machine.
   package static var mayBeRunning: Bool { isRunning(in: WorkloadFileReader()) != false }
 
@@ -45,8 +50,24 @@ package struct PacemakerFacts: Codable, Sendable, Hashable {
   /// Returns the state on this machine; nil if Pacemaker neither runs nor has a configuration.
   package static func here() -> PacemakerFacts? { read(in: WorkloadFileReader()) }
 
-  /// Returns the state of a machine; a CIB directory that can't be listed counts as a configuration.
+  /// Returns the state of a machine, for which a running Pacemaker is asked.
+  ///
+  /// After one failed write, Pacemaker runs on without ever writing its file again.
   static func read(in files: WorkloadFileReader) -> PacemakerFacts? {
+    guard isRunning(in: files) == true else { return stored(in: files) }
+    do {
+      return try PacemakerFacts(output: files.askPacemaker(.configuration).get())
+    } catch {
+      var facts = stored(in: files)
+      facts?.queryFailure = WorkloadFileReader.failure(of: "the CIB", error.description)
+      return facts
+    }
+  }
+
+  /// Returns the state of a machine as its files show it, which never waits for Pacemaker.
+  ///
+  /// A CIB directory that can't be listed counts as a configuration.
+  static func stored(in files: WorkloadFileReader) -> PacemakerFacts? {
     let earlierFailures = files.failures
     let mayBeRunning = isRunning(in: files) != false
     let hasFiles = !files.names(in: folder).isEmpty
@@ -61,7 +82,7 @@ package struct PacemakerFacts: Codable, Sendable, Hashable {
   /// - Returns: The folder that has it now; nil if there was no configuration.
   @discardableResult
   package static func putConfigurationAside() throws -> String? {
-    guard let pacemaker = here() else { return nil }
+    guard let pacemaker = stored(in: WorkloadFileReader()) else { return nil }
     guard !pacemaker.isRunning else {
       throw NodeRefusal("Pacemaker is running there; stop it first: systemctl stop pacemaker")
     }
@@ -125,14 +146,50 @@ package struct PacemakerFacts: Codable, Sendable, Hashable {
 }
 
 extension PacemakerFacts {
+  /// Reads the output of `cibadmin --query`; throws if it lacks something on which decisions are
+  /// based.
+  init(output: [UInt8]) throws(PacemakerQuery.Failure) {
+    let all = PacemakerXMLElement.all(in: output)
+    // The status follows, and has the same elements with another meaning.
+    let elements = Array(all.prefix { $0.name != "/configuration" })
+    self.init(isRunning: true, elements)
+    let query = PacemakerQuery.configuration
+    try query.require("its end", all.contains { $0.name == "/cib" })
+    try query.require("the version", all.named("cib").first?.has("admin_epoch", "epoch") == true)
+
+    /// Requires a section, in which some element is understood unless there is none.
+    func require(_ name: String, besides wrapper: String = "", _ isKnown: (Element) -> Bool)
+      throws(PacemakerQuery.Failure)
+    {
+      let content = elements.content(of: name)?.filter { element in
+        element.name != wrapper && !element.name.hasPrefix("/")
+      }
+      try query.require(
+        "<\(name)>", content.map { $0.isEmpty || $0.contains(where: isKnown) } ?? false)
+    }
+    try require("crm_config", besides: "cluster_property_set") { element in
+      element.name == "nvpair" && element.has("name", "value")
+    }
+    try require("nodes") { $0.name == "node" && $0.has("id", "uname") }
+    try require("resources", besides: "group") { element in
+      element.name == "bundle"
+        || (["primitive", "template"].contains(element.name) && element.has("id", "type"))
+    }
+  }
+
+  private typealias Element = PacemakerXMLElement
+
   /// Reads the content of `cib.xml`.
   init(isRunning: Bool, configuration: [UInt8]) {
+    self.init(isRunning: isRunning, PacemakerXMLElement.all(in: configuration))
+  }
+
+  private init(isRunning: Bool, _ elements: [PacemakerXMLElement]) {
     self.isRunning = isRunning
     // A CIB has the cluster properties first, then the nodes, and then the resources.
     var isBeforeResources = true
     var isInAddressResource = false
     var addresses: [String] = []
-    let elements = PacemakerXMLElement.all(in: configuration)
     for element in elements {
       switch element.name {
       case "cib": version = CIBVersion(element)
@@ -207,6 +264,9 @@ extension PacemakerFacts {
     }
     return nil
   }
+
+  /// True unless fencing is known to be enabled.
+  var mayLackFencing: Bool { queryFailure != nil || propertyDisablingFencing != nil }
 
   /// True if Pacemaker runs, or has the CIB of the cluster in a file.
   func isInUse(with file: Configuration?) -> Bool {

@@ -45,11 +45,36 @@ extension PacemakerForecast {
         try PacemakerTool.setAttribute("standby", of: node, to: "on").run(on: copy)
       }
       let options = ["--xml-file", copy.path, "--simulate", "--output-as=xml"]
-      return try PacemakerForecast(xml: PacemakerTool("crm_simulate", options).run())
+      return try PacemakerForecast(output: PacemakerTool("crm_simulate", options).run())
     }
   }
 
-  /// Parses the output of `crm_simulate --simulate`; throws if it is incomplete.
+  /// Parses the output of `crm_simulate --simulate`; throws if it lacks what a forecast is made of.
+  init(output: [UInt8]) throws {
+    try self.init(xml: output)
+    let elements = PacemakerXMLElement.all(in: output)
+    let actions = elements.content(of: "actions") ?? []
+    let areActionsKnown = actions.allSatisfy { action in
+      action.has("action", "resource") || action.has("task", "node")
+    }
+    let areStatesKnown = ["cluster_status", "revised_cluster_status"].allSatisfy { name in
+      elements.content(of: name).map(Self.describesResources) ?? false
+    }
+    guard areActionsKnown, areStatesKnown else {
+      throw NodeRefusal("crm_simulate printed actions or resources in an unknown form")
+    }
+  }
+
+  /// True if a cluster status lists nodes, and the resources that they are said to run.
+  private static func describesResources(_ status: [PacemakerXMLElement]) -> Bool {
+    let nodes = status.named("node")
+    let resources = status.named("resource")
+    let runsResources = nodes.contains { ($0["resources_running"] ?? "0") != "0" }
+    if nodes.isEmpty || (runsResources && resources.isEmpty) { return false }
+    return nodes.allSatisfy { $0.has("name") } && resources.allSatisfy { $0.has("id", "role") }
+  }
+
+  /// Parses such an output, of which only the resulting cluster status has to be there.
   init(xml: [UInt8]) throws {
     let elements = PacemakerXMLElement.all(in: xml)
     guard elements.contains(where: { $0.name == "/revised_cluster_status" }) else {
@@ -64,7 +89,7 @@ extension PacemakerForecast {
     }
     let fenceDevices = resources(ofAgent: /stonith:.*/)
     connections = resources(ofAgent: /ocf:+pacemaker:remote/)
-    actions = section("actions").compactMap(Self.action).filter {
+    actions = elements.compactMap(Self.action).filter {
       $0.verb == "fence" || !fenceDevices.contains($0.subject)
     }
     current = Self.instances(in: section("cluster_status"), except: fenceDevices)

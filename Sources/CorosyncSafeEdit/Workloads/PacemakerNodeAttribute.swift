@@ -23,7 +23,20 @@ struct PacemakerNodeAttribute: Codable, Sendable, Hashable {
   /// The attributes that describe one run of Pacemaker; restoring them could stop or fence a node.
   private static let ofOneRun: Set<String> = ["#feature-set", "shutdown", "terminate"]
 
-  /// Returns the attributes in the output of `cibadmin --query`.
+  /// Returns the attributes in the output of `cibadmin --query`; throws if that is incomplete.
+  static func all(inOutput output: [UInt8]) throws(PacemakerQuery.Failure)
+    -> [PacemakerNodeAttribute]
+  {
+    _ = try PacemakerFacts(output: output)
+    let status = PacemakerXMLElement.all(in: output).content(of: "status")
+    // The status is empty until there is a DC.
+    let hasNodes = status?.named("node_state").contains { $0.has("uname") }
+    try PacemakerQuery.configuration.require(
+      "the states of the nodes", status?.isEmpty == true || hasNodes == true)
+    return all(inCIB: output)
+  }
+
+  /// Returns the attributes in a CIB, or in a part of one.
   static func all(inCIB xml: [UInt8]) -> [PacemakerNodeAttribute] {
     var attributes: [PacemakerNodeAttribute] = []
     var owner: PacemakerXMLElement?

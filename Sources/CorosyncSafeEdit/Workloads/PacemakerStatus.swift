@@ -40,21 +40,47 @@ struct PacemakerStatus: Codable, Sendable, Hashable, CustomStringConvertible {
   /// The ids of those ``resources`` that are unpromoted instances of clones.
   private var cloneInstances: [String: Set<String>]?
 
-  /// Asks the Pacemaker of this machine; returns nil if none answers.
-  static func here() -> PacemakerStatus? {
-    // Releases before 2.0.3 know only the second option, and those from 3.0 on only the first.
-    for option in ["--output-as=xml", "--as-xml"] {
-      var program = ExternalProgram("crm_mon", [option], limit: 20)
-      program.outputLimit = 1 << 26
-      if let result = program.successfulRun() { return PacemakerStatus(xml: result.output) }
-    }
-    return nil
+  /// Asks the Pacemaker of this machine.
+  static func here() throws(PacemakerQuery.Failure) -> PacemakerStatus {
+    try PacemakerStatus(output: PacemakerQuery.status.ask())
   }
 
-  init(xml: [UInt8]) {
+  /// Reads the output of `crm_mon`; throws if it lacks something on which decisions are based.
+  init(output: [UInt8]) throws(PacemakerQuery.Failure) {
+    let elements = PacemakerXMLElement.all(in: output)
+    self.init(elements)
+    let query = PacemakerQuery.status
+    let ends: [Substring] = ["/pacemaker-result", "/crm_mon"]
+    try query.require("its end", elements.contains { ends.contains($0.name) })
+    let dc = elements.named("current_dc").first
+    try query.require("the DC", dc?["present"] == "false" || dc?.has("name", "with_quorum") == true)
+    let options = elements.named("cluster_options")
+    try query.require("the maintenance mode", options.contains { $0.has("maintenance-mode") })
+
+    // A Pacemaker that has never had a DC knows no nodes.
+    let listed = (elements.content(of: "nodes") ?? []).named("node")
+    let areDescribed = listed.allSatisfy { node in
+      node.has("name", "id", "type", "online", "pending", "unclean")
+    }
+    let hasController = controller == nil || nodes.contains { $0.name == controller }
+    try query.require("the states of the nodes", areDescribed && hasController)
+
+    let runsResources = listed.contains { ($0["resources_running"] ?? "0") != "0" }
+    let places = elements.named("node").filter { $0.has("cached") }
+    let resources = elements.named("resource")
+    let arePlaced = !places.isEmpty && !resources.isEmpty && places.allSatisfy { $0.has("name") }
+    try query.require("the active resources", arePlaced || !runsResources)
+    try query.require(
+      "the states of the resources", resources.allSatisfy { $0.has("id", "role", "managed") })
+  }
+
+  /// Reads what there is of such an output.
+  init(xml: [UInt8]) { self.init(PacemakerXMLElement.all(in: xml)) }
+
+  private init(_ elements: [PacemakerXMLElement]) {
     var resource: PacemakerXMLElement?
     var isInClone = false
-    for element in PacemakerXMLElement.all(in: xml) {
+    for element in elements {
       switch element.name {
       case "clone": isInClone = !element.isEmpty
       case "/clone": isInClone = false

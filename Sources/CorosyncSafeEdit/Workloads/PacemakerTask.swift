@@ -37,7 +37,7 @@ enum PacemakerTask: Codable, Hashable, Sendable {
     case .listNodes:
       return try PacemakerTool.listNodes.run()
     case .readAttributes:
-      let attributes = PacemakerNodeAttribute.all(inCIB: try PacemakerTool.queryCIB.run())
+      let attributes = try PacemakerNodeAttribute.all(inOutput: PacemakerTool.queryCIB.run())
       return Array(try JSONEncoder().encode(attributes))
     case .restoreAttributes(let attributes):
       try PacemakerNodeAttribute.restore(attributes)
@@ -45,7 +45,7 @@ enum PacemakerTask: Codable, Hashable, Sendable {
     case .forecast(let standby):
       return Array(try JSONEncoder().encode(PacemakerForecast.simulate(standby: standby)))
     case .readFacts:
-      let facts = PacemakerFacts(isRunning: true, configuration: try PacemakerTool.queryCIB.run())
+      let facts = try PacemakerFacts(output: PacemakerTool.queryCIB.run())
       return Array(try JSONEncoder().encode(facts))
     case .setClusterName(let name):
       return try PacemakerTool.setClusterName(name).run()

@@ -21,6 +21,9 @@ struct PacemakerXMLElement {
     }
   }
 
+  /// True if the element has all of these attributes.
+  func has(_ attributes: String...) -> Bool { attributes.allSatisfy { self[$0] != nil } }
+
   private static let entities: [Substring: String] = [
     "amp": "&", "lt": "<", "gt": ">", "quot": "\"", "apos": "'",
   ]
@@ -34,4 +37,18 @@ struct PacemakerXMLElement {
       return scalar.map { String($0) } ?? String(whole)
     }
   }
+}
+
+extension [PacemakerXMLElement] {
+  /// Returns all that is inside the first element of a name; nil if that is missing, or has no end.
+  func content(of name: String) -> [PacemakerXMLElement]? {
+    guard let start = firstIndex(where: { $0.name == name || $0.name == "\(name)/" }) else {
+      return nil
+    }
+    if self[start].isEmpty { return [] }
+    guard let end = self[start...].firstIndex(where: { $0.name == "/\(name)" }) else { return nil }
+    return Array(self[(start + 1)..<end])
+  }
+
+  func named(_ name: Substring) -> [PacemakerXMLElement] { filter { $0.name == name } }
 }

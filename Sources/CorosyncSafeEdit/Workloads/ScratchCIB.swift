@@ -10,7 +10,7 @@ struct ScratchCIB {
 
   /// Makes a copy, passes it to `body`, and removes it.
   static func withCopy<Value>(_ body: (ScratchCIB) throws -> Value) throws -> Value {
-    guard let status = PacemakerStatus.here() else { throw NodeRefusal("crm_mon failed") }
+    let status = try PacemakerStatus.here()
     let copy = ScratchCIB()
     defer { unlink(copy.path) }
     // The CIB can contain passwords.

@@ -13,7 +13,18 @@ final class WorkloadFileReader {
   /// The reads that have failed so far, one escaped clause each.
   private(set) var failures: [String] = []
 
-  init(root: String = "") { self.root = root }
+  /// Returns the answer of the machine's running Pacemaker.
+  let askPacemaker: (PacemakerQuery) -> Result<[UInt8], PacemakerQuery.Failure>
+
+  init(
+    root: String = "",
+    askPacemaker: @escaping (PacemakerQuery) -> Result<[UInt8], PacemakerQuery.Failure> = { query in
+      Result { () throws(PacemakerQuery.Failure) in try query.ask() }
+    }
+  ) {
+    self.root = root
+    self.askPacemaker = askPacemaker
+  }
 
   func bytes(of path: String) -> [UInt8]? { read(path, with: FileReader.readInTime) }
 
@@ -59,8 +70,13 @@ final class WorkloadFileReader {
 
   /// Records that a file or a setting could not be read or parsed.
   func recordFailure(of subject: String, _ reason: String) {
-    let failure = "cannot read \(escaped(subject)) (\(escaped(reason)))"
+    let failure = Self.failure(of: escaped(subject), escaped(reason))
     if !failures.contains(failure) { failures.append(failure) }
+  }
+
+  /// Returns the clause for a failed read, from escaped parts.
+  static func failure(of subject: String, _ reason: String) -> String {
+    "cannot read \(subject) (\(reason))"
   }
 
   private func read<Value>(_ path: String, with call: (String) throws -> Value) -> Value? {

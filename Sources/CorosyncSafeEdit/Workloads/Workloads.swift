@@ -23,6 +23,9 @@ package struct Workloads: Codable, Sendable, Hashable {
   /// The reads that failed, one clause each; the other properties may then lack something.
   var readFailures: [String]?
 
+  /// The reason why a running Pacemaker has given no status; one of the ``readFailures`` has it too.
+  var pacemakerFailure: PacemakerQuery.Failure?
+
   /// Returns the workloads of this machine.
   package static func here() -> Workloads { read(in: WorkloadFileReader()) }
 
@@ -32,14 +35,22 @@ package struct Workloads: Codable, Sendable, Hashable {
       watchdog: HAWatchdog(ProxmoxHAState(in: files), sbd), hasSBDDisk: sbd?.hasDisk == true,
       lockspaces: DLMState.lockspaces(in: files), runsDLM: DLMState.isRunning(in: files))
     if PacemakerFacts.isRunning(in: files) != false {
-      workloads.pacemaker = .here()
-      if workloads.pacemaker == nil {
-        files.recordFailure(of: "Pacemaker's status", "crm_mon failed")
+      do {
+        workloads.pacemaker = try PacemakerStatus(output: files.askPacemaker(.status).get())
+      } catch {
+        workloads.pacemakerFailure = error
       }
     }
-    workloads.readFailures = files.failures
+    workloads.readFailures = files.failures + [workloads.pacemakerClause].compactMap(\.self)
     return workloads
   }
+
+  private var pacemakerClause: String? {
+    pacemakerFailure.map { WorkloadFileReader.failure(of: "Pacemaker's status", $0.description) }
+  }
+
+  /// The ``readFailures`` without the ``pacemakerFailure``.
+  var fileReadFailures: [String] { (readFailures ?? []).filter { $0 != pacemakerClause } }
 
   /// Returns the program that starts the workloads of lost nodes here; nil if there is none.
   static func manager(in files: WorkloadFileReader) -> String? {
@@ -48,6 +59,14 @@ package struct Workloads: Codable, Sendable, Hashable {
     // If a file can't be read, a manager can't be ruled out. The text ends with a comma, because
     // it is the subject of a longer sentence.
     return files.failures.first.map { "a resource manager, if there is one (\($0))," }
+  }
+
+  /// Returns the members of corosync that are known not to take over resources.
+  ///
+  /// `isWantedHere` tells if Pacemaker should run on this node, and is called only if it does not.
+  func membersOfflineInPacemaker(in state: ClusterState, isWantedHere: () -> Bool) -> Set<NodeID> {
+    if let pacemaker { return state.joinedIDs.filter { !pacemaker.isOnline($0.rawValue) } }
+    return pacemakerFailure != nil || isWantedHere() ? [state.localNode] : []
   }
 
   /// The workloads in a few words each; empty if there are none.

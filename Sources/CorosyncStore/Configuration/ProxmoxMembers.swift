@@ -50,6 +50,11 @@ package struct ProxmoxMembers: Decodable {
   /// The names of the nodes whose pmxcfs takes no part, sorted; nil without a list of nodes.
   package var offlineNodes: [String]? { nodelist?.filter { $0.value.online == 0 }.keys.sorted() }
 
+  /// False if pmxcfs says that the cluster has no quorum, or that a node is offline.
+  package func mayBeQuorateMember(_ node: String) -> Bool {
+    knowsCluster && isQuorate != false && nodelist?[node]?.online != 0
+  }
+
   /// False if pmxcfs knows the nodes of the cluster, and none has this name.
   package func mayHave(_ node: String) -> Bool { nodelist.map { $0[node] != nil } ?? true }
 

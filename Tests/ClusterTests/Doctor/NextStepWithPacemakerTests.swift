@@ -14,6 +14,36 @@ struct NextStepWithPacemakerTests {
     try lab.require("until [ $(crm_mon -1 | grep -c Started) = 4 ]; do sleep 1; done")
   }
 
+  @Test func `a Pacemaker that hangs or has given up is no healthy node`() throws {
+    let file = try Self.file(nodes: 2).replacing("quorum {", with: "quorum {\n\ttwo_node: 1")
+    let lab = try LabCluster.withSSH(["--nodes", "2", "--pacemaker"], file: file)
+    defer { lab.takeDown() }
+    try waitForResources(in: lab)
+    func expectFault(_ id: String, mentioning text: String) throws {
+      let result = try lab.edit("doctor", "--json")
+      #expect(result.status == 1, "\(result)")
+      #expect(result.output.contains("\"\(id)\"") && result.output.contains(text), "\(result)")
+    }
+
+    let pidFile = try lab.configuration(of: "dos").replacing(
+      "etc/corosync.conf", with: "pacemaker.pid")
+    let daemons = try lab.require(
+      "read id rest <\(pidFile) && echo $id $(cat /proc/$id/task/*/children)", on: "dos")
+    try lab.require("kill -STOP \(daemons)", on: "dos")
+    try expectFault("pacemaker-silent", mentioning: "crm_mon timed out")
+    try lab.require("kill -CONT \(daemons)", on: "dos")
+
+    try lab.require(
+      "systemctl stop pacemaker && chown -R root:root /var/lib/pacemaker/cib && "
+        + "systemctl start pacemaker && "
+        + "until grep -q 'respawn count' /var/log/pacemaker/pacemaker.log; do sleep 1; done",
+      on: "dos")
+    try expectFault("pacemaker-failed", mentioning: "must be owned")
+    for node in Self.pair {
+      try lab.require("corosync-edit status", on: node, prints: "dos not online in Pacemaker")
+    }
+  }
+
   @Test func `the survivor with the resources is not told to stop`() throws {
     let file = try Self.file(nodes: 2).replacing("quorum {", with: "quorum {\n\ttwo_node: 1")
     let lab = try LabCluster.withSSH(["--nodes", "2", "--pacemaker"], file: file)

@@ -71,6 +71,25 @@ struct DoctorTests {
 
   private static let repair = "corosync-edit doctor --fix"
 
+  @Test func `the address at which the qnetd host answers is named`() throws {
+    let device = "device {\nmodel: net\nnet {\nhost: arbiter\nalgorithm: lms\n}\n}\n"
+    let file = TwinBench.old.replacing("quorum {\n", with: "quorum {\n\(device)")
+    var machine = Self.state(3, file: Data(file.utf8))
+    machine.quorum = .init(
+      isQuorate: true, totalVotes: 3, expectedVotes: 5, quorum: 3, device: .withheld)
+    let first = try #require(IPAddress("10.0.0.9"))
+    let second = try #require(IPAddress("10.0.1.9"))
+    machine.diagnostics.note([(first, .none), (second, .accepted)])
+    let finding = try #require(Self.causes(machine).first { $0.kind == .deviceHostAway })
+    #expect(finding.cause.message.contains("arbiter answers at 10.0.1.9"))
+    #expect(
+      finding.cause.steps.map(\.command) == ["corosync-edit qdevice set --host 10.0.1.9 --restart"])
+    #expect(!finding.cause.isOfDeadDevice)
+
+    machine.diagnostics.note([(first, .refused), (second, .accepted)])
+    #expect(machine.deviceHost == .accepted)
+  }
+
   /// Changes the facts as if corosync did not run, or as if it ran and gave no answer.
   static func stop(_ machine: inout ExaminedMachine, isSilent: Bool = false) {
     let old = machine.report

@@ -12,14 +12,20 @@ struct WorkloadTests {
 
   init() throws { folder = try CommandFolder() }
 
-  private func machine(with files: [String: String]) throws -> WorkloadFileReader {
+  /// `answer` is that of a running Pacemaker; with nil, it hangs.
+  private func machine(with files: [String: String], answer: String? = nil) throws
+    -> WorkloadFileReader
+  {
     for (path, text) in files {
       let parent = String(
         folder["root" + path].dropLast(path.split(separator: "/").last?.count ?? 0))
       try FileManager.default.createDirectory(atPath: parent, withIntermediateDirectories: true)
       try folder.write("root" + path, text)
     }
-    return WorkloadFileReader(root: folder["root"])
+    return WorkloadFileReader(root: folder["root"]) { query in
+      answer.map { .success(Array($0.utf8)) }
+        ?? .failure(.init(description: "\(query.tool) timed out", isTimeout: true))
+    }
   }
 
   // MARK: Reading
@@ -42,7 +48,8 @@ struct WorkloadTests {
     ("{}", #"{"state":"active","mode":"restart"}"#, false),
     (#"{"disarm":{"state":"disarming"}}"#, #"{"state":"active","mode":"disarm"}"#, true),
     (#"{"disarm":{"state":"disarmed"}}"#, #"{"state":"active","mode":"active"}"#, false),
-    ("{}", "[", false),
+    ("{}", "[", false), ("{}", #"{"state":"draining","mode":"active"}"#, true),
+    ("{}", #"{"mode":"active"}"#, true),
   ])
   func theHAOfProxmoxIsArmedWhileAnAgentIsActive(manager: String, agent: String, isArmed: Bool)
     throws
@@ -92,6 +99,71 @@ struct WorkloadTests {
     #expect(try !isArmed(by: "gone", age: 0))
     #expect(try !isArmed(by: "uno", age: 3600))
     #expect(try isArmed(by: "uno", age: 0))
+  }
+
+  @Test(arguments: [(1, 1, true), (0, 1, false), (1, 0, false)])
+  func `an outdated active counts only for a member of a quorate cluster`(
+    quorate: Int, online: Int, isArmed: Bool
+  ) throws {
+    let files = try machine(with: [
+      "/etc/pve/ha/manager_status": "{}",
+      "/etc/pve/nodes/dos/lrm_status": #"{"state":"active","timestamp":1000}"#,
+      "/etc/pve/.members":
+        #"{"cluster":{"quorate":\#(quorate)},"nodelist":{"dos":{"online":\#(online)}}}"#,
+    ])
+    #expect(ProxmoxHAState(in: files).isArmed == isArmed)
+    #expect(files.failures.isEmpty)
+  }
+
+  @Test func `a running Pacemaker is asked, and not its file`() throws {
+    let running = try Repository.text("Tests/Outputs/cibadmin.xml")
+    let stale = running.replacing(
+      #"stonith-enabled" value="false"#, with: #"stonith-enabled" value="true"#)
+    func facts(socket: String, answer: String?) throws -> PacemakerFacts {
+      let contents = ["/proc/net/unix": socket, "/var/lib/pacemaker/cib/cib.xml": stale]
+      return try #require(PacemakerFacts.read(in: try machine(with: contents, answer: answer)))
+    }
+    #expect(try facts(socket: "@cib_rw", answer: running).propertyDisablingFencing != nil)
+    #expect(try !facts(socket: "", answer: nil).mayLackFencing)
+    let hanging = try facts(socket: "@cib_rw", answer: nil)
+    #expect(hanging.mayLackFencing && hanging.clusterName == "home")
+    #expect(hanging.queryFailure == "cannot read the CIB (cibadmin timed out)")
+  }
+
+  @Test func `the CIB of a Pacemaker that has never had a DC is understood`() throws {
+    let cib = """
+      <cib epoch="0" num_updates="0" admin_epoch="0">
+        <configuration>
+          <crm_config/>
+          <nodes/>
+          <resources/>
+        </configuration>
+        <status/>
+      </cib>
+      """
+    #expect(try PacemakerNodeAttribute.all(inOutput: Array(cib.utf8)).isEmpty)
+    #expect(throws: PacemakerQuery.Failure.self) {
+      try PacemakerNodeAttribute.all(inOutput: Array(cib.replacing("status", with: "other").utf8))
+    }
+  }
+
+  @Test func `an unknown CIB refuses only what some CIB would refuse`() throws {
+    func ids(nodes: Int = 3, before: [String] = [], _ after: String) throws -> [Hazard.ID] {
+      try hazards(nodes: nodes, before: before, [after]) { $0.cibReadFailure = "timed out" }.map(
+        \.id)
+    }
+    #expect(try ids("totem.token=4000") == [])
+    #expect(try ids("nodelist.node.1.name=other") == [.workloadsUnknown])
+    #expect(
+      try ids(nodes: 2, before: ["quorum.two_node=0"], "quorum.two_node=1") == [.workloadsUnknown])
+  }
+
+  @Test(arguments: [nil, "", "<pacemaker-result/>"])
+  func `a Pacemaker without a usable answer is a failed read`(answer: String?) throws {
+    let workloads = Workloads.read(
+      in: try machine(with: ["/proc/net/unix": "@cib_rw"], answer: answer))
+    #expect(workloads.pacemaker == nil && workloads.pacemakerFailure != nil)
+    #expect(workloads.readObjections.count == 1 && workloads.fileReadFailures.isEmpty)
   }
 
   @Test(arguments: [

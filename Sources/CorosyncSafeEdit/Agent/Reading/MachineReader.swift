@@ -16,6 +16,10 @@ struct MachineReader {
     return Fetched {
       var result = parts.contains(.job) ? try stateInJob(for: request) : machine.report()
       if parts.contains(.workloads) { result.workloads = .known(machine.workloads()) }
+      // A report has only what Pacemaker has stored, on which no repair should be based.
+      if request.repairFacts != nil, result.workloads.value?.pacemaker != nil {
+        result.pacemaker = machine.pacemakerFacts()
+      }
       if parts.contains(.dependents) {
         result.dependents = Fetched { try DependentUnits(state: machine.state(of:)) }
       }

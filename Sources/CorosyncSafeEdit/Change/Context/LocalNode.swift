@@ -60,7 +60,7 @@ extension ReadsLocalNode {
     document.profile = localNode.setup.profile
     if localNode.daemon != nil, let host = localNode.host {
       document.isFencingDisabled = { [document] in
-        host.pacemaker(usedWith: Configuration(document))?.propertyDisablingFencing != nil
+        host.pacemaker(usedWith: Configuration(document))?.mayLackFencing == true
       }
     }
     return document

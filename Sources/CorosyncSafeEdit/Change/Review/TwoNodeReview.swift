@@ -13,9 +13,14 @@ struct TwoNodeReview {
     let (old, new) = (QuorumSettings(change.old), QuorumSettings(change.new))
     let enablesTwoNode = new.isTwoNodeInEffect && !old.isTwoNodeInEffect
     let losesThirdVote = new.needsTwoNode && (old.members.count > 2 || old.device != nil)
-    guard enablesTwoNode || losesThirdVote,
-      let property = change.pacemakerOfCluster()?.propertyDisablingFencing
-    else { return review }
+    guard enablesTwoNode || losesThirdVote, let pacemaker = change.pacemakerOfCluster() else {
+      return review
+    }
+    if let failure = pacemaker.queryFailure, losesThirdVote {
+      review.shown.notes = ["two_node stays off, because fencing may be disabled: \(failure)"]
+      return review
+    }
+    guard let property = pacemaker.propertyDisablingFencing else { return review }
     let cause = "Pacemaker has fencing disabled (\(property))"
     if losesThirdVote {
       review.shown.notes = [

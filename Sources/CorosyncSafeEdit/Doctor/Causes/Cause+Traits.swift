@@ -46,6 +46,8 @@ extension Cause {
     /// Several machines see the same problem, which is listed once.
     case shared
 
+    /// The problem makes no read fail, and so explains no check that could not be made.
+    case sparesReads
     /// An edit that was never loaded shows in this way.
     case symptomOfEdit
 
@@ -92,7 +94,7 @@ extension Cause.Kind {
     case .portTaken: [.blocksJoin, .preventsStart, .explainsStop]
 
     // Corosync itself.
-    case .startLimit: [.blocksJoin, .preventsStart, .explainsStop]
+    case .startLimit, .pacemakerEndedCorosync: [.blocksJoin, .preventsStart, .explainsStop]
     case .corosyncCrashed, .corosyncFailed, .startFailed, .corosyncNotStarted:
       [.blocksJoin, .ofStoppedDaemon, .symptomOfMove]
     case .corosyncSilent, .pacemakerStuck: [.blocksJoin]
@@ -121,17 +123,16 @@ extension Cause.Kind {
     case .deviceHostAway: [.costsDeviceVote, .shared]
     case .deviceSilent: [.costsDeviceVote]
     case .waitsForAll, .notQuorate: [.costsQuorum, .shared, .symptomOfMove]
-    case .sbdMissing: []
-    case .pacemakerStopped: [.symptomOfMove]
+    case .sbdMissing, .pacemakerFailed, .pacemakerSilent: [.sparesReads]
+    case .pacemakerStopped, .pacemakerOffline: [.symptomOfMove, .sparesReads]
 
     // Problems that only matter later.
-    case .changeMissed: []
-    case .guestsStranded: [.shared]
+    case .changeMissed: [.sparesReads]
+    case .guestsStranded: [.shared, .sparesReads]
     case .notAsked: [.explainsShortfall, .ofUnaskedMachine]
-    case .checkFailed, .repairPending, .outsideService, .keyExposed, .clockWrong, .releaseOld,
-      .notAtBoot,
-      .pastLoss:
-      []
+    case .checkFailed, .keyExposed, .clockWrong, .notAtBoot, .pastLoss, .pacemakerStarting:
+      [.sparesReads]
+    case .repairPending, .outsideService, .releaseOld: []
     case .fileNotLoaded, .versionNotLoaded: [.ofFiles, .symptomOfEdit, .endedByMove]
     case .linkHalfMoved, .linksShareNIC, .bondDiscouraged, .bondDegraded, .addressTransient: []
     case .runningFileLost: [.explainsShortfall]

@@ -46,6 +46,7 @@ package struct Cause: Sendable, Hashable {
     case portTaken = "port-taken"
 
     // Corosync itself.
+    case pacemakerEndedCorosync = "pacemaker-ended-corosync"
     case startLimit = "start-limit"
     case corosyncCrashed = "corosync-crashed"
     case corosyncFailed = "corosync-failed"
@@ -95,7 +96,10 @@ package struct Cause: Sendable, Hashable {
     case notQuorate = "not-quorate"
     case quorumForced = "quorum-forced"
     case sbdMissing = "sbd-missing"
+    case pacemakerFailed = "pacemaker-failed"
     case pacemakerStopped = "pacemaker-stopped"
+    case pacemakerSilent = "pacemaker-silent"
+    case pacemakerOffline = "pacemaker-offline"
     case pacemakerUnsettled = "pacemaker-unsettled"
 
     // Problems that only matter later.
@@ -113,6 +117,7 @@ package struct Cause: Sendable, Hashable {
     case pingTimersOutdated = "ping-timers-outdated"
     case deviceLeftOver = "device-left-over"
     case pacemakerInMaintenance = "pacemaker-in-maintenance"
+    case pacemakerStarting = "pacemaker-starting"
     case keyExposed = "key-exposed"
     case csync2HostNotNode = "csync2-host-not-node"
     case csync2HostMissing = "csync2-host-missing"
@@ -211,6 +216,14 @@ extension Cause {
   /// to dissolve a cluster adds that option.
   static func separation(of node: String) -> ShellCommand {
     "corosync-edit node remove \(node) --stop --with-files"
+  }
+
+  /// Returns the problem that something on a machine has given no usable answer.
+  static func notChecked(_ subject: String, because reason: String) -> Cause {
+    Cause(
+      kind: .checkFailed,
+      message: "\(subject) could not be checked: \(printable(reason, asOneLine: true))",
+      advice: "try again; if it persists, check that machine's load and its logs")
   }
 
   /// Returns a problem that `doctor --fix` corrects.

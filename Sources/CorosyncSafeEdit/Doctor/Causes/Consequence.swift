@@ -89,10 +89,13 @@ struct Consequence: Sendable {
     .init(trait(.costsQuorum), of: kind(.pacemakerStuck), .sameMachine),
     .init({ $0.cure == .returnOfAbsentNodes }, of: trait(.ofNetwork), .anywhere),
     .init(kind(.repairPending), of: { $0.isRepairable && $0.kind != .repairPending }, .anywhere),
-    .init(kind(.pacemakerUnsettled), of: kind(.noQuorumProvider), .anywhere),
+    .init(
+      kind(.pacemakerUnsettled, .pacemakerOffline, .pacemakerStarting), of: kind(.noQuorumProvider),
+      .anywhere),
+    .init(kind(.pacemakerSilent, .pacemakerOffline), of: trait(.blocksJoin), .sameMachine),
 
     // Most faults make some reads fail; alone, a failed read must not pass for an all-clear.
-    .init(kind(.checkFailed), of: { $0.kind != .checkFailed }, .sameReport),
+    .init(kind(.checkFailed), of: { !$0.has(.sparesReads) }, .sameReport),
   ]
 
   /// Returns the findings that no other one explains.

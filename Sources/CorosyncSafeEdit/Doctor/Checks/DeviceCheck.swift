@@ -188,6 +188,15 @@ enum DeviceCheck: MachineCheck {
   private static func silence(of host: String, at port: String, _ machine: MachineCheckInput)
     -> CausesOrSkipped
   {
+    if let addresses = machine.diagnostics?.deviceHostAddresses {
+      let (silent, answering) = (escaped(addresses.silent), escaped(addresses.answering))
+      return .problem(
+        .deviceHostAway,
+        "the qnetd host \(redacted(host)) answers at \(answering), but corosync-qdevice keeps "
+          + "trying \(silent), which does not respond",
+        advice: "check the network to \(silent), and that TCP port \(redacted(port)) is open there",
+        cure: .byHandOr(.useDeviceAddress(addresses.answering, on: machine.place)))
+    }
     let message = "the qnetd host \(redacted(host)) does not respond"
     if let network = machine.address(host).flatMap(machine.formerNetwork) {
       return .problem(

@@ -27,19 +27,16 @@ package struct MachineCheckResults: Sendable {
   init(_ machine: MachineCheckInput, obstacle: Cause?) {
     for check in Self.checks {
       let failure = machine.diagnostics?.failedReads?[check.subject]
-      if let failure {
-        causes.append(
-          Cause(
-            kind: .checkFailed,
-            message:
-              "\(check.subject) could not be checked: \(printable(failure, asOneLine: true))",
-            advice: "try again; if it persists, check that machine's load and its logs"))
-      }
+      if let failure { causes.append(.notChecked(check.subject, because: failure)) }
       guard case .found(let found) = check.check(machine) else { continue }
       if found.isEmpty, failure == nil { sound.append(check.subject) }
       causes += found
     }
-    causes += [obstacle].compactMap(\.self) + machine.steps.causes + machine.postponed
+    if let failure = machine.state.workloads.value?.fileReadFailures.first {
+      causes.append(.notChecked("resources and fencing", because: failure))
+    }
+    if let obstacle, !causes.contains(obstacle) { causes.append(obstacle) }
+    causes += machine.steps.causes + machine.postponed
     if obstacle?.kind == .corosyncNotStarted {
       // The command that starts a disabled corosync enables it too.
       causes.removeAll { $0.kind == .notAtBoot && $0.isNote }

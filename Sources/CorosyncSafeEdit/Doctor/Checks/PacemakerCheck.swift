@@ -6,10 +6,17 @@ enum PacemakerCheck: MachineCheck {
 
   static func check(_ machine: MachineCheckInput) -> CausesOrSkipped {
     if let cause = otherCluster(machine) ?? missingSBD(machine) { return .found([cause]) }
-    if let status = machine.state.workloads.value?.pacemaker {
-      return speaksForCluster(machine, status) ? .found(causes(in: status)) : .skipped
+    let health = PacemakerHealth(of: machine)
+    if let cause = health.failure ?? health.silence { return .found([cause]) }
+    guard let status = machine.state.workloads.value?.pacemaker else {
+      return checkStoppedPacemaker(on: machine)
     }
-    return checkStoppedPacemaker(on: machine)
+    guard speaksForCluster(machine, status) else { return .skipped }
+    // A Pacemaker that has just started has no DC yet.
+    if let absence = health.absence(in: status), absence.isNote || status.controller != nil {
+      return .found([absence] + (absence.isNote ? [] : causes(in: status, seenBy: machine)))
+    }
+    return .found(causes(in: status, seenBy: machine))
   }
 
   /// Checks whether a Pacemaker that has not answered should be running.
@@ -36,16 +43,11 @@ enum PacemakerCheck: MachineCheck {
           + machine.place.advice(toRun: "systemctl start pacemaker"),
         cure: .returnOfAbsentNodes)
     }
-    guard machine.state.cluster != nil, let service = machine.diagnostics?.services?["pacemaker"]
-    else { return .skipped }
-    // Pacemaker should run if it is enabled at boot, or if somebody has tried to start it.
-    let isWanted = service.file == "enabled" || service.active != "inactive"
-    guard service.load == "loaded", isWanted else { return .skipped }
-    // Pacemaker was started and has not answered, so nothing is known about it.
-    if service.active == "active" || service.active == "activating" { return .skipped }
+    let health = PacemakerHealth(of: machine)
+    guard machine.state.cluster != nil, health.isWanted, !health.isStarted else { return .skipped }
     return .problem(
       .pacemakerStopped, "corosync is running, but Pacemaker is not",
-      commands: ["systemctl start pacemaker"])
+      commands: [machine.diagnostics?.manager.start("pacemaker")].compactMap(\.self))
   }
 
   /// Returns the cause if Pacemaker runs, or could be started, without the other nodes' SBD.
@@ -82,15 +84,20 @@ enum PacemakerCheck: MachineCheck {
     return !lacksQuorum && !hasRival
   }
 
-  private static func causes(in status: PacemakerStatus) -> [Cause] {
+  private static func causes(in status: PacemakerStatus, seenBy machine: MachineCheckInput)
+    -> [Cause]
+  {
     let advice =
       if status.controller == nil {
         "if this persists for more than a minute, check Pacemaker's log"
       } else {
         "its resources stay down until it is fenced or rejoins"
       }
-    let unsettled = status.problems.prefix(1).map {
+    var unsettled = status.problems.prefix(1).map {
       Cause(kind: .pacemakerUnsettled, message: $0, advice: advice)
+    }
+    if unsettled.isEmpty, let cause = PacemakerHealth(of: machine).unaskedMembers(in: status) {
+      unsettled = [cause]
     }
     guard status.isInMaintenance else { return unsettled }
     let maintenance = Cause(

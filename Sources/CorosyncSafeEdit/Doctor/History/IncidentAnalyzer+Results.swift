@@ -7,7 +7,10 @@ extension IncidentAnalyzer {
     var results = lostLinks + departures + [lossOfQuorum, voteOfDevice].compactMap(\.self)
     results += fencings + restarts(after: beginning) + comebacks(after: beginning)
     if let recoveryOfLink { results.append(recoveryOfLink) }
-    if let recentChange, ![.change, .stop, .shutdown].contains(beginning.origin) {
+    if let returnOfQuorum { results.append(returnOfQuorum) }
+    if let changeOfVotes {
+      results.insert(.init(time: changeOfVotes.time, text: changeOfVotes.message), at: 0)
+    } else if let recentChange, ![.change, .stop, .shutdown].contains(beginning.origin) {
       results.append(.init(time: recentChange.time, text: "earlier, \(recentChange.message)"))
     }
     return results.filter { $0.text != beginning.message }.uniqued().sorted { $0.time < $1.time }
@@ -92,6 +95,20 @@ extension IncidentAnalyzer {
     let losses = signs.filter { $0.kind == .quorumLost }
     guard let first = losses.first else { return nil }
     return .init(time: first.time, text: "\(names(Set(losses.map(\.node)))) lost quorum")
+  }
+
+  /// The return of quorum, if no member has brought it back by rejoining.
+  private var returnOfQuorum: Incident.Result? {
+    let lastLosses = signs.filter { $0.kind == .quorumLost }.reversed().uniqued(on: \.node)
+    let returns = lastLosses.compactMap { loss -> Entry? in
+      // Whole seconds don't tell the order, which the events of one node have kept.
+      let own = events.filter { $0.node == loss.node }
+      guard let index = own.lastIndex(where: { $0.event == loss.event }) else { return nil }
+      let next = own[index...].first { [.quorumGained, .membersJoined, .start].contains($0.kind) }
+      return next?.kind == .quorumGained ? next : nil
+    }
+    guard let time = returns.map(\.time).max() else { return nil }
+    return .init(time: time, text: "\(names(Set(returns.map(\.node)))) regained quorum")
   }
 
   /// The decision of the quorum device between two sides.

@@ -95,6 +95,7 @@ struct IncidentAnalyzer {
   /// The explanation with the best evidence.
   var beginning: Beginning {
     if let fencingOfMember { return fencingOfMember }
+    if signs.allSatisfy({ $0.kind == .quorumLost }), let changeOfVotes { return changeOfVotes }
     if let node = signs.first?.stoppedNode, let cause = loggedCause(on: node) { return cause }
     let loggedCauses = suspects.compactMap(loggedCause)
     if let earliest = loggedCauses.min(by: { $0.time < $1.time }) { return earliest }
@@ -153,8 +154,21 @@ struct IncidentAnalyzer {
   }
 
   /// The change of the file shortly before the first sign, which need not be the cause.
-  var recentChange: Beginning? {
-    let justBefore = (start - Self.lead / 2)...start
+  var recentChange: Beginning? { change(before: start) }
+
+  /// The change that a node has loaded in the second in which it lost quorum, and no member.
+  var changeOfVotes: Beginning? {
+    let loss = signs.first { sign in
+      guard sign.kind == .quorumLost else { return false }
+      let sameSecond = events.filter { $0.node == sign.node && abs($0.time - sign.time) <= 1 }
+      return sameSecond.contains { $0.kind == .reload && $0.time <= sign.time }
+        && !sameSecond.contains { $0.kind == .membersLeft }
+    }
+    return loss.flatMap { change(before: $0.time) }
+  }
+
+  private func change(before time: Double) -> Beginning? {
+    let justBefore = (time - Self.lead / 2)...time
     let recent = events.filter { justBefore.contains($0.time) }
     if let change = recent.last(where: { $0.kind == .change }) {
       let command = escaped(change.event.name ?? "")

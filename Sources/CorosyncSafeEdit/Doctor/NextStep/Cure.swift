@@ -99,6 +99,8 @@ enum Cure: Sendable, Hashable {
 
   case setUpDevice(host: String?, on: CommandPlace)
   case moveDevice(isKnownToHaveMoved: Bool, on: CommandPlace)
+  /// The qnetd host is given by the one of its addresses that answers.
+  case useDeviceAddress(String, on: CommandPlace)
   case removeLeftoverDevice(on: CommandPlace)
   case cancelWaitForAll(on: CommandPlace)
   case lowerExpectedVotes(ForcedQuorum, on: CommandPlace)

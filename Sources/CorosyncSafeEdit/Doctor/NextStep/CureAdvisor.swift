@@ -59,6 +59,7 @@ enum CureAdvisor {
     case .setUpDevice(let host, let place):
       [AdvisedStep(.device, commandToSetUpDevice(on: host)).on(place)]
     case .moveDevice(let isKnown, let place): [movingDevice(isKnownToHaveMoved: isKnown).on(place)]
+    case .useDeviceAddress(let address, let place): [usingDevice(at: address).on(place)]
     case .removeLeftoverDevice(let place):
       [AdvisedStep(.standalone, LeftoverDevice.removal).on(place)]
     case .cancelWaitForAll(let place): [cancellingWaitForAll.on(place)]
@@ -218,6 +219,12 @@ enum CureAdvisor {
       .standalone, "corosync-edit qdevice set --host ADDRESS --restart",
       purpose: isKnownToHaveMoved
         ? "to give its new address" : "if the qnetd host has a new address")
+  }
+
+  private static func usingDevice(at address: String) -> AdvisedStep {
+    AdvisedStep(
+      .standalone, "corosync-edit qdevice set --host \(address) --restart",
+      purpose: "to use only the address that answers")
   }
 
   private static var cancellingWaitForAll: AdvisedStep {

@@ -75,8 +75,9 @@ struct RepairableMachines {
     return doesDaemonAnswer
   }
 
-  /// Returns the reason why the machine can't take the cluster's file.
+  /// Returns the reason why the machine can't take the cluster's file, or would not run with it.
   private func obstacle(on machine: SurveyedMachine) -> Cause? {
+    if let cause = machine.state.endByPacemaker { return cause }
     if let refusal = machine.refusal {
       let couldKeepOwnFile =
         target.working == nil && machine.state.bytes != file.document.bytes

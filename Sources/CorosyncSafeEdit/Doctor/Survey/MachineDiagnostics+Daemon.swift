@@ -30,16 +30,15 @@ extension MachineDiagnostics {
       // Trouble in the log of the last minute makes the watch last longer.
       let log = MachineEventLog.here(
         since: LocalDateTime(seconds: LocalDateTime.now.seconds - 60), file.logging.settings)
-      return log.events.contains { [.retransmits, .tokenLate, .linkDown].contains($0.kind) }
+      return log.showsTrouble
     })
   }
 
-  /// Reads what only a corosync that answers can tell, and adds the workloads to the machine.
+  /// Reads what only a corosync that answers can tell.
   mutating func readFromDaemon(
     of machine: inout MachineState, running loaded: Configuration?, _ live: StoreAndDaemon?
   ) {
     readQuorum(of: &machine, loaded)
-    machine.workloads = .known(.here())
     keysForRestart = read(for: PendingRestartCheck.self) {
       try live?.editor().pendingRestart()?.keys
     }
@@ -85,7 +84,9 @@ extension MachineDiagnostics {
       proxmox?.hasLeftCluster = true
       return
     }
-    let left = read(for: ProxmoxCheck.self) { try PmxcfsGroups.unsynchronizedNodes(among: [node]) }
+    let left = read(for: ProxmoxCheck.self) {
+      try PmxcfsGroups.unsynchronizedNodes(among: [node], from: node)
+    }
     proxmox?.hasLeftCluster = left?.contains(node)
     if proxmox?.hasLeftCluster == true { proxmox?.allowForMembership() }
   }
@@ -111,13 +112,29 @@ extension MachineDiagnostics {
   }
 
   private mutating func probeHost(of device: QuorumDeviceNet) {
-    guard let host = device.host?.value, let address = (names ?? [:]).address(of: host) else {
-      deviceHost = ReachabilityProbe.Answer.none
+    let host = device.host?.value ?? ""
+    let addresses = (names?[host] ?? [host]).compactMap { IPAddress($0) }
+    let answers = ReachabilityProbe.answers(
+      of: addresses.map { ($0, device.portInEffect) }, within: .seconds(1))
+    note(Array(zip(addresses, answers)))
+    if deviceHost == .accepted { _ = readDeviceState() }
+  }
+
+  /// Notes the answers of the qnetd host's addresses, in the order in which its name resolves.
+  mutating func note(_ answers: [(address: IPAddress, answer: ReachabilityProbe.Answer)]) {
+    guard let best = answers.firstIndex(where: { $0.answer == .accepted }) else {
+      let isUp = answers.contains { $0.answer == .refused }
+      deviceHost = isUp ? .refused : ReachabilityProbe.Answer.none
       return
     }
-    let place = (address, device.portInEffect)
-    deviceHost = ReachabilityProbe.answers(of: [place], within: .seconds(1))[0]
-    if deviceHost == .accepted { _ = readDeviceState() }
+    // corosync-qdevice tries the next address after a refusal, but starts over after a timeout.
+    guard let silent = answers[..<best].first(where: { $0.answer == .none }) else {
+      deviceHost = .accepted
+      return
+    }
+    deviceHost = ReachabilityProbe.Answer.none
+    deviceHostAddresses = SplitHost(
+      silent: silent.address.description, answering: answers[best].address.description)
   }
 
   /// Gives corosync-qdevice the time for a new attempt, because its server may only just have started.

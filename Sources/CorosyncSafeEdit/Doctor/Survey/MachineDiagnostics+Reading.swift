@@ -41,8 +41,14 @@ extension MachineDiagnostics {
     let watch = BackgroundResult(onThread: true) {
       watched.flatMap { Self.watch($0, from: ownID, names ?? [:]) }
     }
+    // Any of these programs can hang, and must not delay the questions to the others.
+    let workloads = BackgroundResult(onThread: isRunning) { Workloads.here() }
+    let firewall = BackgroundResult(onThread: true) { FirewallTool.here }
+    let words = loaded?.portsAndAddresses ?? []
+    let packetFilter = BackgroundResult(onThread: true) {
+      PacketFilterEvidence.here(lookingFor: words)
+    }
     var diagnostics = ofHost(machine, file, names: names, process: process, isStopped: isStopped)
-    diagnostics.packetFilter = .here(lookingFor: loaded?.portsAndAddresses ?? [])
     let live = diagnostics.openStore()
     if let live { diagnostics.readRecords(of: live) }
     if let file { diagnostics.test(file, after: lookups) }
@@ -73,6 +79,10 @@ extension MachineDiagnostics {
     if machine.cluster?.isQuorate != true, machine.pacemaker?.isRunning == true, let watched {
       diagnostics.hasHadQuorum = QuorumSinceBoot.here(watched.logging.settings)
     }
+    diagnostics.firewall = firewall.value
+    diagnostics.packetFilter = packetFilter.value
+    if isRunning, machine.cluster != nil { machine.workloads = .known(workloads.value) }
+    diagnostics.readPacemakerDaemon(of: machine)
     diagnostics.requestTime = requestTime
     diagnostics.time = LocalDateTime.now.seconds
     machine.diagnostics = .known(diagnostics)
@@ -85,16 +95,18 @@ extension MachineDiagnostics {
     isStopped: Bool
   ) -> MachineDiagnostics {
     func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
-    let services = SystemdUnitState.all()
+    let states = Result { try SystemdUnitState.all() }
+    let services = try? states.get()
     let installer = ["apt", "dnf", "zypper"].first { isInstalled($0) }
     let hasLockFile = exists("/run/corosync.pid")
     var diagnostics = MachineDiagnostics(
       time: 0, manager: .here, installer: installer,
-      firewall: .here, services: services, interfaces: NetworkInterface.all(), names: names,
+      firewall: nil, services: services, interfaces: NetworkInterface.all(), names: names,
       process: process, isStopped: isStopped, folderFaults: FolderFault.all(for: file),
       portHolders: [],
       hasDeviceCertificates: exists(QdeviceStatusReader.certificateFolder),
       logged: logged(file, services, hasLockFile: hasLockFile), proxmox: PmxcfsState.here())
+    _ = diagnostics.read(for: ServiceCheck.self, states.get)
     diagnostics.hasRemovedFile = exists("\(machine.path).removed")
     diagnostics.hasEndedAbruptly = process == nil && hasLockFile
     if let file {
@@ -131,11 +143,18 @@ extension MachineDiagnostics {
       isFileUntested = true
       return
     }
-    do {
-      refusal = try CorosyncTestModeRun.refusal(of: file.document.bytes, in: "/run")
-    } catch {
-      isFileUntested = true
+    refusal = read(for: ConfigurationFileCheck.self) {
+      try CorosyncTestModeRun.refusal(of: file.document.bytes, in: "/run")
     }
+    isFileUntested = failedReads?[ConfigurationFileCheck.subject] != nil
+  }
+
+  private mutating func readPacemakerDaemon(of machine: MachineState) {
+    let hasUnit = services?[SystemService.pacemaker.name]?.isInstalled
+    guard hasUnit ?? isInstalled("pacemakerd") else { return }
+    let status = machine.workloads.value?.pacemaker
+    let isOnline = machine.cluster.flatMap { status?.isOnline($0.node) } ?? false
+    pacemakerDaemon = .here(readsLog: !isOnline, hasJournal: hasUnit == true)
   }
 
   /// Reads the events of the logs, and adds the changes and stops that this program has made.

@@ -22,7 +22,7 @@ package enum QdeviceStatusReader {
       case .notRun(_, let reason): throw Objection(message: "\(name) failed: \(escaped(reason))")
       }
     }
-    if result.isSuccess, let status = DeviceStatus(output: result.text) { return status }
+    if result.isSuccess { return try status(inOutput: result.text) }
     // The socket is missing, or is that of a killed process.
     let absences = ["No such file or directory", "Connection refused"]
     if result.status == 3, absences.contains(where: result.errors.contains) {
@@ -30,5 +30,15 @@ package enum QdeviceStatusReader {
     }
     let reason = result.errors.split(separator: "\n").first ?? "status \(result.status)"
     throw Objection(message: "\(name) failed: \(escaped(String(reason)))")
+  }
+
+  /// Reads the output of the tool; throws if it lacks a setting that is compared with the file.
+  static func status(inOutput output: String) throws(Objection) -> DeviceStatus {
+    if let status = DeviceStatus(output: output), output.hasSuffix("\n") {
+      let hasTimeouts = status.timeout != nil && status.syncTimeout != nil
+      let hasServer = status.host != nil && status.algorithm != nil && status.tieBreaker != nil
+      if hasTimeouts, hasServer || status.model != "net" { return status }
+    }
+    throw Objection(message: "the output of \(name) lacks the settings of the device")
   }
 }

@@ -48,14 +48,34 @@ package struct SystemdUnitState: Codable, Sendable, Hashable {
   /// True if `systemctl enable` would make the service start at boot; a static unit is neither.
   var isDisabledAtBoot: Bool { ["disabled", "enabled-runtime"].contains(file) }
 
-  /// Returns the states by the names of the services; nil if systemd does not run or answer.
-  static func all() -> [String: SystemdUnitState]? {
+  /// Returns the states by the names of the services; nil if systemd does not run.
+  static func all() throws -> [String: SystemdUnitState]? {
     guard InitSystem.here == .systemd else { return nil }
     let properties =
       "Id,LoadState,ActiveState,UnitFileState,Result,ConditionResult,ConditionTimestamp,InvocationID,"
       + "ExecMainStatus,ExecMainStartTimestampMonotonic,ActiveEnterTimestampMonotonic"
     let show = ExternalProgram("systemctl", ["show", "--property=\(properties)"] + names)
-    return show.successfulRun().map { parse($0.text) }
+    let result = try show.run()
+    guard result.isSuccess else { throw NodeRefusal(result.explaining("systemctl failed")) }
+    return try states(of: names, inOutput: result.text)
+  }
+
+  /// Parses the output of `systemctl show` for some units; throws if it lacks a state of one.
+  ///
+  /// `needed` are further properties that each unit must have, even if they are empty.
+  static func states(of units: [String], inOutput text: String, needing needed: [Substring] = [])
+    throws(NodeRefusal) -> [String: SystemdUnitState]
+  {
+    // The block of an alias has the name of the unit behind it, so the blocks are only counted.
+    let described = text.split(separator: "\n\n").count { block in
+      let properties = Set(block.split(separator: "\n").map { $0.prefix { $0 != "=" } })
+      return properties.isSuperset(
+        of: ["Id", "LoadState", "ActiveState", "UnitFileState"] + needed)
+    }
+    guard described == units.count, text.hasSuffix("\n") else {
+      throw NodeRefusal("the output of systemctl lacks the state of a service")
+    }
+    return parse(text)
   }
 
   /// Returns the errors of the last run from the journal.

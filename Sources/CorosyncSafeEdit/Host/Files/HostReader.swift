@@ -144,6 +144,7 @@ extension HostReader {
     machine.usesInProxmox = NodeUsesInProxmox.all(in: files, ha)
     machine.dlm = DLMState(in: files)
     machine.workloadReadFailures = files.failures
+    machine.cibReadFailure = pacemaker?.queryFailure
     return machine
   }
 

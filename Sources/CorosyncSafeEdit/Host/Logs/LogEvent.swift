@@ -23,7 +23,7 @@ struct LogEvent: Codable, Sendable, Hashable {
     case linkDown, linkUp, retransmits, tokenLate, tokenLost, bigFramesLost
 
     // The cluster.
-    case membersLeft, membersJoined, quorumLost, fenced
+    case membersLeft, membersJoined, quorumLost, quorumGained, fenced
 
     /// Pacemaker has decided to fence a node, or was told to.
     case fenceRequest
@@ -90,6 +90,7 @@ extension LogEvent {
     ("Failed to receive the leave message", "TOTEM", .tokenLost),
     ("Sync joined[", "QUORUM", .membersJoined),
     ("non-primary component", "QUORUM", .quorumLost),
+    (QuorumSinceBoot.text, "QUORUM", .quorumGained),
     ("was not scheduled", "MAIN", .pause),
     (" starting up", "Corosync Cluster Engine", .start),
     ("Node was shut down by a signal", "MAIN", .stop),
@@ -200,7 +201,7 @@ extension LogEvent.Kind {
   var showsRunningDaemon: Bool {
     switch self {
     case .start, .stop, .pause, .peerStop, .linkDown, .linkUp, .retransmits, .tokenLate, .tokenLost,
-      .bigFramesLost, .membersLeft, .membersJoined, .devicePoll, .reload:
+      .bigFramesLost, .membersLeft, .membersJoined, .quorumGained, .devicePoll, .reload:
       true
     // `quorumLost` is among these because pmxcfs logs it too.
     case .boot, .shutdown, .cardDown, .cardHang, .outOfMemory, .kernelStall, .watchdog, .crash,

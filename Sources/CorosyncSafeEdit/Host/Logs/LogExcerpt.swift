@@ -74,8 +74,7 @@ struct LogExcerpt {
 
   /// Adds the lines in the output of a command that may have an event; returns false if it fails.
   private mutating func read(_ command: ShellCommand) -> Bool {
-    let texts = LogEvent.texts + [QuorumSinceBoot.text]
-    let search = ShellCommand(words: ["grep", "-aF"] + texts.flatMap { ["-e", $0] })
+    let search = ShellCommand(words: ["grep", "-aF"] + LogEvent.texts.flatMap { ["-e", $0] })
     // A pipeline has only the status of its last command.
     var program = Self.shell("{ { \(command); } 2>/dev/null || echo failed >&2; } | \(search)")
     let state = Mutex((splitter: LogLineSplitter(), lines: lines))

@@ -22,6 +22,23 @@ struct MachineEventLog: Codable, Sendable, Hashable {
 
   /// True if lines may be missing because a log could not be read, or not in full.
   var isIncomplete: Bool { !hasCorosync || isCut || unreadCopies != nil }
+
+  /// True if a link went down, or if messages or the token were lost or late.
+  ///
+  /// No token circulates while a membership forms, which takes long in a large cluster. So a late
+  /// token does not count if the next change of the members is a join.
+  var showsTrouble: Bool {
+    events.indices.contains { index in
+      guard events[index].kind == .tokenLate else {
+        return [.retransmits, .linkDown].contains(events[index].kind)
+      }
+      let next = events[index...].first { [.membersJoined, .membersLeft].contains($0.kind) }
+      guard let next, next.kind == .membersJoined else { return true }
+      return next.time - events[index].time > Self.secondsToForm
+    }
+  }
+
+  private static let secondsToForm = 20.0
 }
 
 extension MachineEventLog {

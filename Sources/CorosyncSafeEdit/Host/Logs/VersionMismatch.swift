@@ -33,7 +33,7 @@ extension VersionMismatch {
       return first(in: DaemonLogReader.errorsSinceStart(settings))
     }
     // systemd knows only the runs of this boot.
-    return first(in: SystemdUnitState.all()?[SystemService.corosync.name]?.loggedErrors())
+    return first(in: (try? SystemdUnitState.all())?[SystemService.corosync.name]?.loggedErrors())
   }
 
   private static func isWrittenSinceBoot(_ path: String) -> Bool {

@@ -60,6 +60,11 @@ struct LinkEndpoint: Codable, Hashable, Sendable {
   let routes: [UInt32: Route]
   let origin: AddressOrigin
 
+  /// The reason why nobody can tell if the address will last, as one escaped clause.
+  ///
+  /// Nil if the ``origin`` is known, or is a VPN, SLAAC or DHCP, which need no file.
+  var doubt: String?
+
   var network: IPNetwork? {
     IPAddress(address).flatMap { IPNetwork(containing: $0, prefixLength: prefixLength) }
   }

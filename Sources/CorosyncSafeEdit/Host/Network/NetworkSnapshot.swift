@@ -8,6 +8,9 @@ struct NetworkSnapshot {
 
   /// Nil if the network configuration can't be read.
   let configured: ConfiguredAddresses?
+
+  /// The reason why it can't be read, as one escaped clause with the file; nil if it can.
+  var readFailure: String?
   let isOfProxmox: Bool
 
   /// Returns the indices of the interfaces through which packets leave.
@@ -17,9 +20,16 @@ struct NetworkSnapshot {
   static func here() -> NetworkSnapshot? {
     guard let interfaces = InterfaceTable() else { return nil }
     let isOfProxmox = (try? LocalFileSystem().status(at: Pmxcfs.database)) != nil
+    var configured: ConfiguredAddresses?
+    var readFailure: String?
+    do {
+      configured = try ConfiguredAddresses(interfaces: interfaces.names, isOfProxmox: isOfProxmox)
+    } catch {
+      readFailure = "\(error)"
+    }
     return NetworkSnapshot(
-      interfaces: interfaces, addresses: AssignedAddress.all(),
-      configured: ConfiguredAddresses(interfaces: interfaces.names, isOfProxmox: isOfProxmox),
+      interfaces: interfaces, addresses: AssignedAddress.all(), configured: configured,
+      readFailure: readFailure,
       isOfProxmox: isOfProxmox, route: KernelRoute.interfaceIndices(from:to:))
   }
 
@@ -48,7 +58,7 @@ struct NetworkSnapshot {
     return LinkEndpoint(
       link: request.link, address: request.address, prefixLength: assigned.prefixLength,
       interfaces: holders.compactMap { interfaces[$0]?.name }, routes: routes,
-      origin: origin(of: assigned))
+      origin: origin(of: assigned), doubt: doubt(about: assigned))
   }
 
   /// Returns the names of a route's interfaces if it avoids those with the address; otherwise nil.

@@ -82,8 +82,16 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
       "--property=Id,LoadState,ActiveState,UnitFileState,RequiredBy,BoundBy,ConsistsOf,WantedBy,"
       + "DropInPaths"
     let result = try Self.run("systemctl", "show", properties, unit)
-    guard result.isSuccess, let shown = SystemdUnitState.parse(result.text)[name] else {
-      throw refusal("can't be queried", result)
+    guard result.isSuccess else { throw refusal("can't be queried", result) }
+    return try state(inOutput: result.text)
+  }
+
+  /// Returns the state in the output of `systemctl show`; throws if a part of it is missing.
+  func state(inOutput text: String) throws -> State {
+    let states = try SystemdUnitState.states(
+      of: [name], inOutput: text, needing: ["RequiredBy", "BoundBy", "ConsistsOf"])
+    guard let shown = states[name] else {
+      throw NodeRefusal("the service \(name) can't be queried: systemctl shows another unit")
     }
     return State(
       isInstalled: shown.isInstalled,

@@ -8,6 +8,12 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
     let kind: Kind
   }
 
+  /// A host that is silent at its first address, and accepts connections at another one.
+  struct SplitHost: Codable, Sendable, Hashable {
+    let silent: String
+    let answering: String
+  }
+
   /// A change of the file that is not finished.
   struct OpenChange: Codable, Sendable, Hashable {
     let id: String
@@ -95,6 +101,9 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   /// The answer of the quorum device's host; nil if the device votes or if there is none.
   var deviceHost: ReachabilityProbe.Answer?
 
+  /// Nil unless that host is silent at one of its addresses, and answers at another.
+  var deviceHostAddresses: SplitHost?
+
   /// True if corosync-qdevice has a session with that host; nil unless the host accepts connections.
   var isDeviceConnected: Bool?
 
@@ -108,6 +117,9 @@ struct MachineDiagnostics: Codable, Sendable, Hashable {
   /// The errors that programs have logged since their last start, by the names of their services.
   var logged: [String: [String]]
   var proxmox: PmxcfsState?
+
+  /// Nil if Pacemaker is not installed.
+  var pacemakerDaemon: PacemakerDaemon?
   var openChange: OpenChange?
 
   /// True if the machine's file was put aside when its node was removed.

@@ -18,8 +18,12 @@ extension MachineEnvironment {
   }
 
   /// Returns those of some members whose pmxcfs stays connected to corosync without getting files.
-  func unsynchronizedPmxcfs(among members: Set<NodeID>) throws(Objection) -> Set<NodeID> {
-    try PmxcfsGroups.nodesStayingUnsynchronized(among: members, on: clock, asking: pmxcfsGroups)
+  func unsynchronizedPmxcfs(among members: Set<NodeID>, from local: NodeID) throws(Objection)
+    -> Set<NodeID>
+  {
+    try PmxcfsGroups.nodesStayingUnsynchronized(
+      among: members, joined: proxmoxMembers()?.hasJoined == true ? local : nil, on: clock,
+      asking: pmxcfsGroups)
   }
 
   /// Returns nil unless the records in a state directory, or in the default one, show a separation.

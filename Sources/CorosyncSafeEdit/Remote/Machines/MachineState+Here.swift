@@ -45,7 +45,7 @@ extension MachineState {
       diskFault: diskFault(beside: path),
       needsSudo: ShellCommandPrefix.here.needsSudo,
       job: job,
-      pacemaker: .here(), cannotAsk: !RuntimeTrait.isEnabled,
+      pacemaker: .stored(in: WorkloadFileReader()), cannotAsk: !RuntimeTrait.isEnabled,
       program: ShellCommandPrefix.here.program,
       daemonStart: daemon.flatMap { ProcessStatus(of: $0.processID) }?.startID,
       fileFault: fileFault, jobFault: jobFault,

@@ -26,7 +26,9 @@ extension PmxcfsOfMembers {
     var found = PmxcfsOfMembers()
     do {
       let ids = Set(members.compactMap(\.id?.value))
-      for id in try PmxcfsGroups.unsynchronizedNodes(among: ids) { found.faults[id] = .left }
+      for id in try PmxcfsGroups.unsynchronizedNodes(among: ids, from: local) {
+        found.faults[id] = .left
+      }
     } catch {
       found.failure = error
     }

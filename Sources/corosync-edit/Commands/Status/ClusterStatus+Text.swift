@@ -155,8 +155,17 @@ extension FileWithClusterState {
     let lacksDevice = configuration.quorum.device != nil && quorum.device != .cast
     if lacksDevice { facts.append("no qdevice vote") }
     let isComplete = state.joined.count == nodeCount
-    facts.append(tolerance(of: failures, areAllOnline: isComplete))
-    let isHealthy = isComplete && downLinks.isEmpty && !lacksDevice
+    let idle = offlineInPacemaker.sorted().map { escaped(configuration.node($0)?.label ?? "\($0)") }
+    if !idle.isEmpty {
+      facts.append("\(idle.count > 3 ? "\(idle.count)" : list(idle)) not online in Pacemaker")
+    }
+    // Some node has to be left that takes over the resources.
+    let heirs = state.joinedIDs.subtracting(offlineInPacemaker)
+    if !heirs.isEmpty {
+      facts.append(
+        tolerance(of: min(failures, heirs.count - 1), leaving: heirs, areAllOnline: isComplete))
+    }
+    let isHealthy = isComplete && downLinks.isEmpty && !lacksDevice && idle.isEmpty
     return ColoredLine(
       "\(name): quorate, \(facts.joined(separator: ", "))", isHealthy ? .green : .yellow)
   }
@@ -164,9 +173,12 @@ extension FileWithClusterState {
   /// The clause about the nodes that may fail.
   ///
   /// `failures` is how many may fail whichever they are. Even if that is 0, certain nodes may fail.
-  private func tolerance(of failures: Int, areAllOnline: Bool) -> String {
+  /// One of the `heirs` must remain.
+  private func tolerance(of failures: Int, leaving heirs: Set<NodeID>, areAllOnline: Bool) -> String
+  {
     if failures > 0 { return "tolerates \(counted(failures, "node failure"))" }
-    guard let nodes = liveQuorum?.dispensableNodes, !nodes.isEmpty else {
+    let nodes = (liveQuorum?.dispensableNodes ?? []).filter { heirs != [$0.id] }
+    guard !nodes.isEmpty else {
       return areAllOnline ? "no node may fail" : "no further node may fail"
     }
     if nodes.count > 3 { return "only some nodes may fail" }

@@ -51,6 +51,37 @@ struct StatedCauseTests {
   private static let noQuorum = "[QUORUM] This node is within the non-primary component"
   private static let reload = "[CFG   ] Config reload requested by node 1"
 
+  @Test(arguments: [3, 20])
+  func `a change that costs quorum for an instant is named, and not only an earlier stop`(
+    secondsLater: Int
+  ) throws {
+    var logs = Logs()
+    logs.add(100, [3], "[MAIN  ] Node was shut down by a signal")
+    logs.add(100, [1, 2], "[QUORUM] Sync left[1]: 3")
+    let time = 100 + secondsLater
+    logs.add(time, [1, 2], Self.reload)
+    logs.add(time, [2], Self.noQuorum)
+    logs.add(time, [2], "[QUORUM] This node is within the primary component and will provide")
+    let incident = try #require(logs.incidents.last)
+    let story = [incident.message] + incident.results.map(\.text)
+    #expect(
+      story.suffix(3) == [
+        "corosync reloaded its configuration", "dos lost quorum", "dos regained quorum",
+      ])
+    #expect(incident.origin == (secondsLater == 20 ? .change : .stop))
+  }
+
+  @Test func `a token that is late while members join is no sign of trouble`() {
+    func showsTrouble(_ events: (time: Double, kind: LogEvent.Kind)...) -> Bool {
+      MachineEventLog(events: events.map { LogEvent(time: $0.time, kind: $0.kind) }).showsTrouble
+    }
+    #expect(!showsTrouble((10, .tokenLate), (14, .membersJoined)))
+    #expect(showsTrouble((10, .membersJoined), (14, .tokenLate)))
+    #expect(showsTrouble((10, .tokenLate), (50, .membersJoined)))
+    #expect(showsTrouble((10, .tokenLate), (12, .membersLeft), (14, .membersJoined)))
+    #expect(showsTrouble((10, .linkDown), (14, .membersJoined)))
+  }
+
   @Test func `an outage just after a reload is an incident, and may be the cable`() throws {
     var logs = Logs()
     logs.add(98, [1, 2, 3], Self.reload)

@@ -20,6 +20,29 @@ struct AddressOriginTests {
     return snapshot.origin(of: try #require(snapshot.addresses.first { $0.text.hasPrefix(prefix) }))
   }
 
+  @Test func `an unreadable file is named as the reason for a doubt`() throws {
+    let root = try CommandFolder()
+    let path = "etc/systemd/network/old.network"
+    _ = try CommandProcess.run(["mkdir", "-p", root["etc/systemd/network"]])
+    _ = try CommandProcess.run(["ln", "-s", "old.network", root[path]])
+    let failure = #expect(throws: NetworkFileReader.Failure.self) {
+      try ConfiguredAddresses(root: root.path, interfaces: [], isOfProxmox: false)
+    }
+    var snapshot = try #require(try RecordedHost().snapshot())
+    snapshot.readFailure = failure?.description
+    let endpoint = snapshot.endpoint(for: .init(link: 0, address: "10.0.2.1"))
+    #expect(endpoint?.doubt?.hasPrefix("cannot read /\(path) (") == true)
+  }
+
+  @Test(arguments: [true, false])
+  func `an address is in doubt if no known manager configures the machine`(isKnown: Bool) throws {
+    let files = isKnown ? interfaces : ["newnet.conf": "10.0.0.1"]
+    let configured = try ConfiguredAddresses.reading(files, interfaces: ["vmbr0"])
+    let snapshot = try #require(try RecordedHost().snapshot(configured: configured))
+    let endpoint = try #require(snapshot.endpoint(for: .init(link: 0, address: "10.0.2.1")))
+    #expect((endpoint.doubt == nil) == isKnown)
+  }
+
   @Test(arguments: [
     ["network/interfaces": "post-up ip address add 10.0.2.1/24 dev eno1\r\n"],
     [

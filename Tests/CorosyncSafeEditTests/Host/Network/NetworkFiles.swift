@@ -15,6 +15,6 @@ extension ConfiguredAddresses {
       _ = try CommandProcess.run(["install", "-D", "/dev/null", root["etc/\(path)"]])
       try root.write("etc/\(path)", content, mode: path.hasSuffix("-public") ? 0o644 : 0o600)
     }
-    return ConfiguredAddresses(root: root.path, interfaces: interfaces, isOfProxmox: isProxmox)
+    return try? ConfiguredAddresses(root: root.path, interfaces: interfaces, isOfProxmox: isProxmox)
   }
 }

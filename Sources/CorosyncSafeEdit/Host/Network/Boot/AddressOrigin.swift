@@ -44,6 +44,16 @@ extension NetworkSnapshot {
     return .notConfigured(file: place, obstacle: configured.obstacle(to: address))
   }
 
+  /// Returns the ``LinkEndpoint/doubt`` about an address.
+  func doubt(about assigned: AssignedAddress) -> String? {
+    let needsNoFile =
+      assigned.lifetime == .limited || interfaces[assigned.interfaceIndex]?.kind == .tunnel
+    guard origin(of: assigned) == .unknown, !needsNoFile else { return nil }
+    guard let configured else { return readFailure ?? "cannot read the network configuration" }
+    if mayBeEndlessLease(assigned, in: configured) { return nil }
+    return "no known network manager configures the node's addresses"
+  }
+
   /// Returns what the next boot does about an address that the machine lacks.
   func origin(ofMissing address: IPAddress) -> AddressOrigin {
     guard let configured else { return .unknown }

@@ -33,18 +33,13 @@ struct ConfiguredAddresses {
   /// The addresses in passages that the next boot skips; others may still have them.
   private var skipped: [IPAddress: BootObstacle] = [:]
 
-  /// Reads the files below `root`; nil if one is unreadable, because it could have any address.
+  /// Reads the files below `root`; throws if one is unreadable, because it could have any address.
   ///
   /// `interfaces` has all names of the machine's interfaces.
-  init?(root: String = "", interfaces: Set<String>, isOfProxmox: Bool) {
-    var passages: [Passage]
-    do {
-      passages = try IfupdownFilter.passages(
-        below: root, interfaces: interfaces, isOfProxmox: isOfProxmox)
-      passages += try ProfileFilter.passages(below: root, interfaces: interfaces)
-    } catch {
-      return nil
-    }
+  init(root: String = "", interfaces: Set<String>, isOfProxmox: Bool) throws {
+    var passages = try IfupdownFilter.passages(
+      below: root, interfaces: interfaces, isOfProxmox: isOfProxmox)
+    passages += try ProfileFilter.passages(below: root, interfaces: interfaces)
     for passage in passages { add(passage, interfaces: interfaces) }
   }
 

@@ -1,3 +1,4 @@
+import CorosyncConf
 import CorosyncStore
 import Glibc
 import SystemPackage
@@ -19,6 +20,16 @@ struct NetworkFileReader {
     var name: String { path.lastComponent?.string ?? "" }
   }
 
+  /// A file or directory that can't be read.
+  struct Failure: Error, Hashable, CustomStringConvertible {
+    let path: FilePath
+    let reason: String
+
+    var description: String {
+      WorkloadFileReader.failure(of: escaped(path.string), escaped(reason))
+    }
+  }
+
   private static let sizeLimit = 4 << 20
   private static let countLimit = 10_000
 
@@ -38,8 +49,10 @@ struct NetworkFileReader {
       guard isWanted(path.lastComponent?.string ?? ""), seen.insert(path).inserted,
         let mode = try mode(of: path), mode & S_IFMT == S_IFREG
       else { return nil }
-      guard seen.count <= Self.countLimit else { throw Errno.tooManyOpenFiles }
-      let bytes = try FileReader.read(root + path.string, limit: Self.sizeLimit)
+      guard seen.count <= Self.countLimit else {
+        throw Failure(path: path, reason: "more than \(Self.countLimit) files")
+      }
+      let bytes = try reading(path) { try FileReader.read($0, limit: Self.sizeLimit) }
       let written = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
         .filter { !$0.hasPrefix(";") }
       return File(
@@ -49,7 +62,7 @@ struct NetworkFileReader {
     }
   }
 
-  func exists(_ path: FilePath) throws(Errno) -> Bool { try mode(of: path) != nil }
+  func exists(_ path: FilePath) throws(Failure) -> Bool { try mode(of: path) != nil }
 
   private func paths(matching pattern: FilePath) throws -> [FilePath] {
     var paths: [FilePath] = ["/"]
@@ -59,22 +72,35 @@ struct NetworkFileReader {
         continue
       }
       paths = try paths.filter(isDirectory).flatMap { directory in
-        try LocalFileSystem().names(in: FilePath(root + directory.string)).map(\.string).sorted()
+        try reading(directory) { try LocalFileSystem().names(in: FilePath($0)) }
+          .map(\.string).sorted()
           .filter { fnmatch(part.string, $0, FNM_PERIOD) == 0 }.map { directory.appending($0) }
       }
     }
     return paths
   }
 
-  private func isDirectory(_ path: FilePath) throws(Errno) -> Bool {
+  private func isDirectory(_ path: FilePath) throws(Failure) -> Bool {
     try mode(of: path).map { $0 & S_IFMT } == S_IFDIR
   }
 
   /// Returns the type and permissions of the file behind any symbolic links; nil if there is none.
-  private func mode(of path: FilePath) throws(Errno) -> mode_t? {
+  private func mode(of path: FilePath) throws(Failure) -> mode_t? {
     var status = stat()
     if stat(root + path.string, &status) == 0 { return status.st_mode }
-    guard errno == ENOENT || errno == ENOTDIR else { throw Errno(rawValue: errno) }
-    return nil
+    let code = Errno(rawValue: errno)
+    if code == .noSuchFileOrDirectory || code == .notDirectory { return nil }
+    throw Failure(path: path, reason: code.description)
+  }
+
+  private func reading<Value>(_ path: FilePath, with call: (String) throws -> Value) throws(Failure)
+    -> Value
+  {
+    do {
+      return try call(root + path.string)
+    } catch {
+      throw Failure(
+        path: path, reason: (error as? FileSystemError)?.errno.description ?? "\(error)")
+    }
   }
 }
