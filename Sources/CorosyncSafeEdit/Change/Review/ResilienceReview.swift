@@ -117,9 +117,11 @@ struct ResilienceReview {
 
   /// Returns what disabled fencing means for a pair that the change makes.
   private func notes(on pacemaker: PacemakerFacts?) -> [String] {
-    guard let property = pacemaker?.propertyDisablingFencing else { return [] }
+    guard let pacemaker, pacemaker.mayLackFencing else { return [] }
     let (old, new) = (QuorumSettings(change.old), QuorumSettings(change.new))
-    let cause = "Pacemaker has fencing disabled (\(property))"
+    let cause =
+      pacemaker.propertyDisablingFencing.map { "Pacemaker has fencing disabled (\($0))" }
+      ?? "fencing may be disabled (\(pacemaker.queryFailure ?? ""))"
     if old.members.count < 2, new.isTwoNodeInEffect {
       return ["\(cause), so if the two nodes lose contact, both run all resources"]
     }
