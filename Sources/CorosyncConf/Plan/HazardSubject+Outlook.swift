@@ -9,16 +9,13 @@ extension HazardSubject {
       && new.document.isWellFormed && after.startFaults.isEmpty
   }
 
-  /// True if the change removes only nodes that are offline, and leaves none of their votes behind.
-  ///
-  /// The cluster lacks these nodes anyway, and may need their removal to get its quorum back.
+  /// True if the change removes lost nodes, without whose votes the members have no lasting quorum.
   var removesLostNodes: Bool {
-    let (before, after) = (QuorumSettings(old), QuorumSettings(new))
-    let removed = before.ids.subtracting(after.ids)
-    guard let cluster, !removed.isEmpty, removed.isDisjoint(with: cluster.joinedIDs) else {
+    let before = QuorumSettings(old)
+    guard let cluster, !before.ids.subtracting(cluster.joinedIDs).isSubset(of: new.nodeIDs) else {
       return false
     }
-    return after.members == before.members.filter { !removed.contains($0.id) }
-      && after.expectedVotes ?? 0 <= after.count.votes
+    let members = before.verdicts(of: [cluster.joinedIDs], device: cluster.hasDeviceVote ? nil : [])
+    return members.first?.isQuorate != true
   }
 }

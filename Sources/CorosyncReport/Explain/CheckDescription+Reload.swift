@@ -153,7 +153,7 @@ extension CheckDescription {
       The failure of a node or cable would cost quorum, and does not now. That counts the votes that \
       the daemons still expect, and no vote of an added node whose machine is not ready. Removing a node, \
       the quorum device or two_node may cost what the same number of nodes with one vote each would \
-      lose. The removal of offline nodes only gets a note.
+      lose. The removal of lost nodes that restores quorum only gets a note.
       """),
     CheckDescription(
       .nodeIDChanged,

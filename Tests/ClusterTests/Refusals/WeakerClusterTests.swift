@@ -85,7 +85,7 @@ import Testing
     for node in ClusterTests.nodes { try lab.require("systemctl stop corosync", on: node) }
     var repair = "corosync-edit doctor --fix --yes"
     if editors.count > 1 {
-      try lab.require(repair, status: 1, prints: "a change would refuse it")
+      try lab.require(repair, status: 1, prints: "a change may refuse it")
       repair += " --from tres"
     }
     try lab.require(repair)
@@ -123,10 +123,12 @@ import Testing
     #expect(said.contains("if uno fails, the others lose quorum"), "\(said)")
     #expect(said.contains("first give uno one vote"), "\(said)")
 
-    // A lost node must remain removable.
+    // The advice also works if the node is gone already.
     try lab.crash("cuatro")
     try lab.require("until corosync-quorumtool -s | grep -q 'Nodes: *3'; do sleep 0.2; done")
-    try lab.require("corosync-edit node remove cuatro --yes", prints: "if uno fails")
+    try lab.requireRefusal(of: "node remove cuatro", by: Self.spareVote)
+    try lab.require("corosync-edit quorum set --votes uno=1 --force members --yes")
+    try lab.require("corosync-edit node remove cuatro --yes")
   }
 
   @Test func trackedVotesCountUntilAllNodesHaveStopped() throws {

@@ -46,14 +46,16 @@ struct NextFailureHazardTests {
     #expect(hazards("no-node-can-fail", from: old, to: new).isEmpty)
   }
 
-  @Test func `a refusal names the node, and the removal of a lost one is only a note`() {
+  @Test func `a refusal names the node, and a removal that restores quorum only gets a note`() {
     let (old, new) = (quorumFile(4, votes: [1: 2]), quorumFile(3, votes: [1: 2]))
     let refusal = hazards("no-node-can-fail", from: old, to: new)
     #expect(
       refusal.map(\.message)
         == ["if n1 fails, the others lose quorum: the cluster has 4 votes, and needs 3"])
-    let withoutIt = SeenCluster(joined: [1, 2, 3])
-    #expect(hazards("no-node-can-fail", from: old, to: new, in: withoutIt).map(\.kind) == [.notice])
+    let quorate = SeenCluster(joined: [1, 2, 3])
+    #expect(hazards("no-node-can-fail", from: old, to: new, in: quorate).map(\.kind) == [.accepted])
+    let large = quorumFile(7, votes: [1: 2])
+    #expect(hazards("no-node-can-fail", from: large, to: new, in: quorate).map(\.kind) == [.notice])
   }
 
   @Test func `a removal does not count on a device that gives no vote`() {

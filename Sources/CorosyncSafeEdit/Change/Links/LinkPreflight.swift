@@ -20,7 +20,7 @@ struct LinkPreflight: UsesEditContext {
   /// The configurations before and after the change.
   private let live: Configuration
   private let file: Configuration
-  private let addressesInUse: AddressTable
+  private let state: ClusterState
 
   /// The pings to new addresses, and the check of `knet_mtu`; each is nil if it is not needed.
   private var probes: NewNetworkCheck?
@@ -46,7 +46,7 @@ struct LinkPreflight: UsesEditContext {
     self.context = context
     self.live = live
     self.file = file
-    addressesInUse = state.addressesInUse
+    self.state = state
     let resolver = context.options.host?.resolver
     let forced = context.perChange.forced
     probes = NewNetworkCheck(from: live, to: file, in: state, resolver: resolver, forced: forced)
@@ -56,16 +56,22 @@ struct LinkPreflight: UsesEditContext {
         from: live, through: steps.map(configuration) + [file], in: state, resolver: resolver)
       let setsUpLinks = links != nil
       let removesLinks = !live.links.allSatisfy(file.links.contains)
-      if removesLinks, !setsUpLinks { remainingAddresses = Self.addresses(in: state, keptBy: file) }
+      if removesLinks, !setsUpLinks { remainingAddresses = keptAddresses }
     }
     if links == nil, remainingAddresses == nil, probes == nil, mtuCheck == nil { return nil }
   }
 
-  /// Returns the addresses in use of those nodes and links that a file still has.
-  private static func addresses(in state: ClusterState, keptBy file: Configuration) -> AddressTable
-  {
+  private var addressesInUse: AddressTable {
+    let reported = state.addressesInUse
+    // corosync reports only the links to other nodes.
+    if !reported.isEmpty { return reported }
+    return AddressTable(live.locations(in: state, context.options.host?.resolver))
+  }
+
+  /// The addresses in use of those nodes and links that the new file still has.
+  private var keptAddresses: AddressTable {
     let keptLinks = file.links
-    let ofKeptNodes = state.addressesInUse.filter { node, _ in file.nodeIDs.contains(node) }
+    let ofKeptNodes = addressesInUse.filter { node, _ in file.nodeIDs.contains(node) }
     return ofKeptNodes.mapValues { addresses in
       addresses.filter { link, _ in keptLinks.contains(link) }
     }

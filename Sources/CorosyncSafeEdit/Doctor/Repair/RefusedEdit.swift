@@ -1,6 +1,7 @@
 import CorosyncConf
 
-/// A file that no daemon is known to have run, and that a change from the last verified file refuses.
+/// A file that no daemon is known to have run, and that a change from the last verified file may
+/// refuse.
 ///
 /// After a power failure it is often the newest file, and a repair must not spread it unasked.
 struct RefusedEdit {
@@ -30,10 +31,26 @@ struct RefusedEdit {
       .first { $0.kind == .accepted && ($0.concernsStart || $0.id == .valueBreaksCluster) }
     let split =
       holder.unfencedSplit(with: ran.file) == nil ? holder.unfencedSplit(with: edit.file) : nil
-    guard let reason = hazard?.message ?? split?.objection.message else { return nil }
+    let reason = hazard?.message ?? split?.objection.message ?? Self.doubt(about: edit, over: ran)
+    guard let reason else { return nil }
     self.edit = edit
     self.ran = ran
     self.reason = reason
+  }
+
+  /// Returns what the edit changes that only the checks of a running cluster can judge; nil if nothing.
+  private static func doubt(about edit: KnownContents.Content, over ran: KnownContents.Content)
+    -> String?
+  {
+    let (old, new) = (ran.file, edit.file)
+    // A new machine that has the file was set up for it.
+    let listed = new.nodes(notIn: old.nodeIDs).map(\.label).filter { !edit.holders.contains($0) }
+    if !listed.isEmpty {
+      return "it adds \(list(listed.map { escaped($0) })), which lacks that file"
+    }
+    if old.quorum.device == nil, new.quorum.device != nil { return "it adds a quorum device" }
+    let keepsLinks = old.links.allSatisfy(new.links.contains) && old.links(movedIn: new).isEmpty
+    return keepsLinks ? nil : "it moves or removes a link"
   }
 
   /// True if too few machines have the edit for the cluster to have loaded it.

@@ -62,7 +62,7 @@ extension RepairTargetChooser {
         + "nodeid \(otherID) in that of \(escaped(targets[1].source))")
   }
 
-  /// Returns a question if the newest file is not known to have run, and a change would refuse it.
+  /// Returns a question if the newest file is not known to have run, and a change may refuse it.
   private func questionOfRefusal(
     of newest: KnownContents.Content, among candidates: [KnownContents.Content], reason: String
   ) -> Answer? {
@@ -72,7 +72,7 @@ extension RepairTargetChooser {
     return .ambiguous(
       targets,
       reason: "the file of \(escaped(targets[1].source)) is not known to have run, and a change "
-        + "would refuse it: \(refused.reason)")
+        + "may refuse it: \(refused.reason)")
   }
 
   /// Returns the only possible target, or a question if there are signs that it is wrong.
