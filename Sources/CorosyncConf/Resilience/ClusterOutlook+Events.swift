@@ -69,6 +69,8 @@ extension ClusterOutlook {
     settings.expectedVotes = trackedVotes
     settings.expectedVotesTracking = false
     settings.allowDownscale = false
+    // These votes are never all there, but the daemons have stopped waiting long ago.
+    settings.waitForAll = false
     return settings
   }
 

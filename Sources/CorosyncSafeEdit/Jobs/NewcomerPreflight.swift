@@ -4,7 +4,9 @@ import CorosyncStore
 /// The problems of a machine that will become a node, found before its vote counts.
 package struct NewcomerPreflight {
   /// The checks that the user can override.
-  package static let forcible: Set<String> = [addressNotHere, Hazard.ID.knetPluginMissing.rawValue]
+  package static let forcible: Set<String> = [
+    addressNotHere, Hazard.ID.knetPluginMissing.rawValue, CheckName.addressNotPersistent.rawValue,
+  ]
 
   /// The id of the finding that the machine runs a cluster which may not be stopped.
   static let otherCluster = "other-cluster"

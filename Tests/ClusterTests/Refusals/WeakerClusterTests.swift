@@ -108,9 +108,10 @@ import Testing
       try lab.require(
         "systemctl stop corosync && rm \(Self.file) /etc/corosync/authkey", on: node)
     }
-    try lab.require(
-      "corosync-edit create farm --node uno=10.10.0.1 --node dos=10.10.0.2 --node tres=10.10.0.3 "
-        + "--start --yes", status: 1, prints: "[\(check)]")
+    let creation =
+      "corosync-edit create farm --node uno=10.10.0.1 --node dos=10.10.0.2 --node tres=10.10.0.3 --start"
+    try lab.require("\(creation) --yes", status: 1, prints: "[\(check)]")
+    try lab.require("\(creation) --dry-run --force \(check)")
   }
 
   // MARK: Votes and cables

@@ -5,6 +5,7 @@ import Testing
 struct NextFailureHazardTests {
   private static let ffsplit = ["model: net", "votes: 1"]
   private static let tracking = ["expected_votes_tracking: 1"]
+  private static let waiting = ["wait_for_all: 1"]
 
   private func hazards(
     _ id: Hazard.ID, from old: PlanFile, to new: PlanFile, in cluster: SeenCluster? = nil
@@ -24,6 +25,7 @@ struct NextFailureHazardTests {
     (quorumFile(4, votes: [1: 2]), quorumFile(3, votes: [1: 2]), "first give n1 one vote"),
     (quorumFile(4, ["expected_votes: 4"]), quorumFile(3, ["expected_votes: 4"]), "remove expected"),
     (quorumFile(4, tracking), quorumFile(3, tracking), "unset quorum.expected_votes_tracking"),
+    (quorumFile(4, tracking + waiting), quorumFile(3, tracking + waiting), "unset quorum"),
     (quorumFile(4, tracking), quorumFile(3), "unset quorum.expected_votes_tracking"),
     (quorumFile(3), quorumFile(4, votes: [4: 3]), "keep the current votes"),
   ])
