@@ -9,7 +9,8 @@ extension Hazard.ID {
 
   /// The preventive hazards with which the cluster survives less than before.
   package static let ofResilience: Set<Hazard.ID> = [
-    .deviceSettingPending, .noNodeCanFail, .tieBreakerPending, .twoNodeOnProxmox,
+    .deviceSettingPending, .noNodeCanFail, .tieBreakerPending, .trackedVotesPending,
+    .twoNodeOnProxmox,
   ]
 
   /// The preventive hazards that still hold up a `sync` or a renumbering, whose file may have been

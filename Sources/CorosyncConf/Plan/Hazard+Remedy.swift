@@ -48,7 +48,7 @@ extension Hazard.ID {
 
   /// The hazards that the restarts around a reload avoid.
   package static let avoidedByRestart: Set<Hazard.ID> = [
-    .deviceSettingPending, .deviceTimeoutLowered, .tieBreakerPending,
+    .deviceSettingPending, .deviceTimeoutLowered, .tieBreakerPending, .trackedVotesPending,
   ]
 
   /// The hazards that refuse only a new change, and neither a repair nor work that has begun.
@@ -65,7 +65,7 @@ extension Hazard.ID {
       .transportChanged:
       .fullStop
     case .deviceSettingPending, .deviceTimeoutLowered: .deviceRestart
-    case .tieBreakerPending: .restart
+    case .tieBreakerPending, .trackedVotesPending: .restart
     case .rollbackNeedsQuorum, .rollbackTooSlow, .splitResetsNodes: .noWatchdog
     default: Self.harmlessTogether.contains(self) ? .simultaneousReload : nil
     }

@@ -108,7 +108,7 @@ public struct HazardRuleSet: Sendable {
     DeviceTimeoutLoweredHazard.self, NodeLosesGuestsHazard.self, NoNodeCanFailHazard.self,
     TieBreakerPendingHazard.self, ConsensusTooShortHazard.self, AddedMistakeHazard.self,
     PingTimersJumpHazard.self, DeviceSettingPendingHazard.self, SecauthOverriddenHazard.self,
-    NewKeyFileExposedHazard.self,
+    NewKeyFileExposedHazard.self, TrackedVotesPendingHazard.self,
   ])
 
   /// Those of the rules whose hazards also concern daemons that start with the file.

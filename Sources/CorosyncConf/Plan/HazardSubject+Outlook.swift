@@ -9,6 +9,13 @@ extension HazardSubject {
       && new.document.isWellFormed && after.startFaults.isEmpty
   }
 
+  /// True if the daemons will expect more votes than the new file has, until all have stopped.
+  var leavesTrackedVotes: Bool {
+    guard QuorumSettings(started ?? old).tracksExpectedVotes, changesVoting else { return false }
+    let after = outlook.loading(new, restarting: .oneAtATime)
+    return after.counting != after.runs
+  }
+
   /// True if the change removes lost nodes, without whose votes the members have no lasting quorum.
   var removesLostNodes: Bool {
     let before = QuorumSettings(old)

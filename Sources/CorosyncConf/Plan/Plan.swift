@@ -63,6 +63,9 @@ public final class Plan: Sendable {
   /// True if the running cluster has a quorum device that is seen to give its votes.
   let hasDeviceVote: Bool
 
+  /// True if the daemons will expect more votes than the new file has, until all have stopped.
+  package let leavesTrackedVotes: Bool
+
   /// The votes of the present members.
   public struct MemberVotes: Sendable, Hashable {
     /// The votes that the old file gives them.
@@ -102,6 +105,7 @@ public final class Plan: Sendable {
     refusals = faults.refusals
     startFaults = faults.startFaults
     hazards = rules.hazards(of: subject)
+    leavesTrackedVotes = subject.leavesTrackedVotes
     let stepsAvoidHazard = hazards.contains { hazard in
       hazard.isRemovedBySteps || Hazard.ID.avoidedByOwnSteps.contains(hazard.id)
     }
@@ -153,7 +157,7 @@ public final class Plan: Sendable {
 
   /// What has to restart to avoid the hazards, in words.
   package var subjectOfRestart: String {
-    let remedies = needsFullStop ? [] : hazards.map(\.remedy)
+    let remedies = needsFullStop || leavesTrackedVotes ? [] : hazards.map(\.remedy)
     if remedies.contains(.restart) { return "corosync" }
     return remedies.contains(.deviceRestart) ? "corosync-qdevice" : "the whole cluster"
   }

@@ -55,6 +55,7 @@ extension RuleID {
   package static let tieBreakerPending: RuleID = "tie-breaker-pending"
   package static let tieBreakerRemoved: RuleID = "tie-breaker-removed"
   package static let timersSlowRollback: RuleID = "timers-slow-rollback"
+  package static let trackedVotesPending: RuleID = "tracked-votes-pending"
   package static let transportChanged: RuleID = "transport-changed"
   package static let uidgidFileInvalid: RuleID = "uidgid-file-invalid"
   package static let valueBreaksCluster: RuleID = "value-breaks-cluster"

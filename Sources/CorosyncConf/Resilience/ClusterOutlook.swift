@@ -71,12 +71,12 @@ package struct ClusterOutlook: Sendable {
 
   /// Returns this cluster after it has loaded a file; nothing is known of the links then.
   ///
-  /// With `restarting`, the nodes restart one after another. They take the tracked votes over from
-  /// each other, so these stay.
-  package func loading(_ file: Configuration, restarting: Bool) -> ClusterOutlook {
+  /// `restarting` is nil without a restart. A node that restarts alone takes the tracked votes over
+  /// from the others.
+  package func loading(_ file: Configuration, restarting: Restart.Manner?) -> ClusterOutlook {
     var after = ClusterOutlook(file)
-    if !restarting { after.runs = after.runs.withStartOptions(of: runs) }
-    after.trackedVotes = trackedVotes
+    if restarting == nil { after.runs = after.runs.withStartOptions(of: runs) }
+    if restarting != .allStopped { after.trackedVotes = trackedVotes }
     after.hasDeviceVote = runs.device == nil || hasDeviceVote
     after.fencing = fencing
     return after

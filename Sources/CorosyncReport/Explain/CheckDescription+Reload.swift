@@ -150,10 +150,10 @@ extension CheckDescription {
     CheckDescription(
       .noNodeCanFail,
       """
-      The failure of a node or cable would cost quorum, and does not now. That counts the votes that \
-      the daemons still expect, and no vote of an added node whose machine is not ready. Removing a node, \
-      the quorum device or two_node may cost what the same number of nodes with one vote each would \
-      lose. The removal of lost nodes that restores quorum only gets a note.
+      The failure of a node or cable would cost quorum, and does not now. An added node has no vote if \
+      its machine is not ready. Removing a node, a link, the quorum device or two_node may cost what the \
+      same number of nodes with one vote each would lose. The removal of lost nodes that restores quorum \
+      only gets a note.
       """),
     CheckDescription(
       .nodeIDChanged,
@@ -261,6 +261,13 @@ extension CheckDescription {
       """
       The change removes the last node that is named in quorum.auto_tie_breaker_node or \
       quorum.device.net.tie_breaker.
+      """),
+    CheckDescription(
+      .trackedVotesPending,
+      """
+      With expected_votes_tracking or allow_downscale, the daemons go on expecting the votes that the \
+      change removes, so that the failure of a node would cost quorum. --restart stops and starts all \
+      nodes with the change. Or remove the option first, which needs only a rolling restart.
       """),
     CheckDescription(
       .transportChanged,

@@ -136,14 +136,15 @@ import Testing
     let lab = try lab(nodes: 4, quorum: "expected_votes_tracking: 1")
     defer { lab.takeDown() }
     let removal = "node remove cuatro --stop --with-files"
-    let said = try lab.requireRefusal(of: removal, by: Self.spareVote)
+    let check = "tracked-votes-pending"
+    let said = try lab.requireRefusal(of: removal, by: check)
     try follow(said, in: lab)
     try lab.require("corosync-edit \(removal) --dry-run")
     try lab.require("corosync-edit restore last --restart --yes")
 
-    try lab.require("corosync-edit \(removal) --yes --force \(Self.spareVote)")
-    for check in ["verify", "doctor"] {
-      try lab.require("corosync-edit \(check)", status: 1, prints: "quorum.expected_votes")
+    try lab.require("corosync-edit \(removal) --yes --force \(check)")
+    for command in ["verify", "doctor"] {
+      try lab.require("corosync-edit \(command)", status: 1, prints: "quorum.expected_votes")
     }
     try lab.require("corosync-edit restart --if-needed --yes && corosync-edit verify")
     try lab.require("corosync-quorumtool -s | grep 'Expected votes: *3'")

@@ -4,8 +4,6 @@ import Testing
 /// Quorum settings that do harm only when a node fails or reboots.
 struct NextFailureHazardTests {
   private static let ffsplit = ["model: net", "votes: 1"]
-  private static let tracking = ["expected_votes_tracking: 1"]
-  private static let waiting = ["wait_for_all: 1"]
 
   private func hazards(
     _ id: Hazard.ID, from old: PlanFile, to new: PlanFile, in cluster: SeenCluster? = nil
@@ -24,9 +22,6 @@ struct NextFailureHazardTests {
     ),
     (quorumFile(4, votes: [1: 2]), quorumFile(3, votes: [1: 2]), "first give n1 one vote"),
     (quorumFile(4, ["expected_votes: 4"]), quorumFile(3, ["expected_votes: 4"]), "remove expected"),
-    (quorumFile(4, tracking), quorumFile(3, tracking), "unset quorum.expected_votes_tracking"),
-    (quorumFile(4, tracking + waiting), quorumFile(3, tracking + waiting), "unset quorum"),
-    (quorumFile(4, tracking), quorumFile(3), "unset quorum.expected_votes_tracking"),
     (quorumFile(3), quorumFile(4, votes: [4: 3]), "keep the current votes"),
   ])
   func `the last spare vote is kept`(old: PlanFile, new: PlanFile, advice: String) {
@@ -58,6 +53,16 @@ struct NextFailureHazardTests {
     #expect(hazards("no-node-can-fail", from: old, to: new, in: quorate).map(\.kind) == [.accepted])
     let large = quorumFile(7, votes: [1: 2])
     #expect(hazards("no-node-can-fail", from: large, to: new, in: quorate).map(\.kind) == [.notice])
+  }
+
+  @Test(arguments: [
+    (["expected_votes_tracking: 1"], true), (["expected_votes_tracking: 1"], false),
+    (["expected_votes_tracking: 1", "wait_for_all: 1"], true), (["allow_downscale: 1"], true),
+  ])
+  func `tracked votes outlast a removal`(options: [String], keepsOptions: Bool) {
+    let (old, new) = (quorumFile(4, options), quorumFile(3, keepsOptions ? options : []))
+    #expect(hazards("tracked-votes-pending", from: old, to: new).map(\.remedy) == [.restart])
+    #expect(hazards("tracked-votes-pending", from: quorumFile(5, options), to: old).isEmpty)
   }
 
   @Test func `a removal does not count on a device that gives no vote`() {

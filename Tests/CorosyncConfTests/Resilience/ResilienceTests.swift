@@ -9,7 +9,7 @@ struct ResilienceTests {
   ) -> Set<Resilience.Loss> {
     var before = ClusterOutlook(old.configuration)
     before.fencing = fencing
-    var after = before.loading(new.configuration, restarting: true)
+    var after = before.loading(new.configuration, restarting: .allStopped)
     for node in absent { after.nodes[node]?.isThere = false }
     return Set(after.weaknesses(addedSince: before).map(\.loss))
   }

@@ -132,6 +132,9 @@ struct LintHazardDescriptionTests {
       "tie-breaker-pending", from: withTieBreaker,
       to: withTieBreaker.replacing("node: 4", with: "node: 3"), at: "node: 3", withRestart),
     Change(
+      "tracked-votes-pending", from: tracking(votesOfFirstTwo: 2), to: tracking(votesOfFirstTwo: 1),
+      at: "quorum", withRestart),
+    Change(
       "no-node-can-fail", to: ExampleBuilder.quorum("expected_votes: 4"), at: "expected_votes",
       "remove expected_votes"),
     Change("consensus-too-short", to: ExampleBuilder.totem("consensus: 900"), at: "900", "remove"),
@@ -152,6 +155,12 @@ struct LintHazardDescriptionTests {
       "key renew"),
     Change("change-not-judged", from: LintBench.faulty, to: goodFile, at: "totem", "--dry-run"),
   ]
+
+  private static func tracking(votesOfFirstTwo votes: Int) -> String {
+    ExampleBuilder.quorum("expected_votes_tracking: 1").replacing(/nodeid: [12]/) {
+      "\($0.0)\nquorum_votes: \(votes)"
+    }
+  }
 
   private func findings(from old: String, to new: String) -> [LintFinding] {
     var options = LintOptions()

@@ -10,7 +10,7 @@ struct SimulatedVotequorum {
   var reloads = 0
 
   /// The settings that the daemon reads only at its start.
-  private let initialTieBreaker: SimulatedTieBreaker
+  let initialTieBreaker: SimulatedTieBreaker
   private let writtenWaitForAll: Bool?
   private let place: Int
 

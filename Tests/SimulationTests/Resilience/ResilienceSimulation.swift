@@ -26,7 +26,7 @@ struct ResilienceSimulation {
 
   /// The ids with which a command is refused because the cluster would survive less.
   private static let idsOfRule: Set = [
-    "no-node-can-fail", "address-not-persistent", "tie-breaker-pending",
+    "no-node-can-fail", "address-not-persistent", "tie-breaker-pending", "tracked-votes-pending",
     "two-node-without-fencing", "links-share-nic", "node-blocks-recovery", "two-node-on-proxmox",
     "device-certificates", "device-option-running",
     "device-host-unknown", "device-host-unreachable", "device-package-missing",

@@ -155,10 +155,12 @@ extension World.State {
   }
 
   /// True if the daemons differ in their tie breakers, or in the host of the device.
+  ///
+  /// A tie breaker that an odd number of votes has disabled counts too: a reload can enable it again.
   private func disagreeOnTies(_ present: [Int]) -> Bool {
     let daemons = present.filter { nodes[$0].corosync.isRunning }.compactMap(votequorum(of:))
     let hosts = daemons.compactMap { $0.deviceClient?.host }
-    return Set(daemons.map(\.tieBreaker)).count > 1 || Set(hosts).count > 1
+    return Set(daemons.map(\.initialTieBreaker)).count > 1 || Set(hosts).count > 1
   }
 }
 

@@ -20,8 +20,8 @@ package enum NoNodeCanFailHazard: HazardRule {
     // A device that gives no vote now may come back, unless it is removed.
     let mayGetVote = !now.hasDeviceVote && subject.new.quorum.device != nil
     for before in mayGetVote ? [now, withVote] : [now] {
-      // Without a restart, another rule refuses a new tie breaker.
-      var after = before.loading(subject.new, restarting: true)
+      // Other rules refuse what only lasts until a restart.
+      var after = before.loading(subject.new, restarting: .allStopped)
       for node in absent { after.nodes[node]?.isThere = false }
       if let hazard = hazard(from: before, to: after, subject) { return hazard }
     }
@@ -55,13 +55,6 @@ package enum NoNodeCanFailHazard: HazardRule {
     let (new, quorum) = (after.startsWith, subject.new.quorum)
     if !after.absentNodes.isEmpty {
       return (subject.new.adviceToPrepare(after.absentNodes), nil)
-    }
-    if after.counting != after.runs {
-      let key = subject.old.quorum.allowDownscale?.value == true ? "allow_downscale" : nil
-      return (
-        "corosync goes on expecting the votes that it has tracked; first run: corosync-edit unset "
-          + "quorum.\(key ?? "expected_votes_tracking") --restart", nil
-      )
     }
     if new.device != nil, !after.hasDeviceVote {
       return ("first restore the vote of the quorum device, or remove the device", nil)

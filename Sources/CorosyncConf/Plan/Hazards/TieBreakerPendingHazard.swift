@@ -11,7 +11,7 @@ enum TieBreakerPendingHazard: HazardRule {
       return []
     }
     let before = subject.outlook
-    let added = before.loading(subject.new, restarting: false).weaknesses(addedSince: before)
+    let added = before.loading(subject.new, restarting: nil).weaknesses(addedSince: before)
     guard let node = added.first(where: { $0.loss == .secondQuorum })?.event.node else { return [] }
     let quorum = subject.new.quorum
     return [

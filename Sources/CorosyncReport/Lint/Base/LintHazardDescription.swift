@@ -109,6 +109,9 @@ package struct LintHazardDescription: Sendable {
     LintHazardDescription(
       id: .tieBreakerPending, section: "quorum",
       fix: "Make the change with \"corosync-edit apply FILE --restart\"."),
+    LintHazardDescription(
+      id: .trackedVotesPending, section: "quorum",
+      fix: "Make the change with \"corosync-edit apply FILE --restart\"."),
     LintHazardDescription(id: .noNodeCanFail, section: "quorum", fix: namedSetting),
     LintHazardDescription(id: .consensusTooShort, section: "totem", fix: namedSetting),
     LintHazardDescription(id: .secauthOverridden, section: "totem", fix: namedSetting),

@@ -100,7 +100,7 @@ struct TemplateChange {
 
   private static let rulesAboutVotes: Set<RuleID> = [
     .quorumLost, .neverQuorate, .splitBrain, .votesJump, .tieBreakerRemoved,
-    .deviceEnded, .noNodeCanFail, .tieBreakerPending,
+    .deviceEnded, .noNodeCanFail, .tieBreakerPending, .trackedVotesPending,
   ]
 
   private static let versionRule = RuleSet.standard.only(["config-version-not-raised"])

@@ -62,10 +62,7 @@ struct LinkPreflight: UsesEditContext {
   }
 
   private var addressesInUse: AddressTable {
-    let reported = state.addressesInUse
-    // corosync reports only the links to other nodes.
-    if !reported.isEmpty { return reported }
-    return AddressTable(live.locations(in: state, context.options.host?.resolver))
+    state.addressesInUse(of: live, context.options.host?.resolver)
   }
 
   /// The addresses in use of those nodes and links that the new file still has.

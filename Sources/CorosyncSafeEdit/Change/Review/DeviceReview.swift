@@ -171,7 +171,7 @@ extension DeviceReview {
   /// Tools write the file before they set the device up, which is fine if the cluster can do without it.
   private var lossWithoutVote: String? {
     let before = change.subject.outlook
-    var voting = before.loading(change.new, restarting: true)
+    var voting = before.loading(change.new, restarting: .allStopped)
     voting.hasDeviceVote = true
     var silent = voting
     silent.hasDeviceVote = false

@@ -22,7 +22,7 @@ struct ResilienceReview {
     let pacemaker = change.store.isOfProxmox ? nil : change.pacemakerOfCluster()
     var before = subject.outlook
     before.fencing = ClusterOutlook.Fencing(isOfProxmox: change.store.isOfProxmox, pacemaker)
-    var after = before.loading(change.new, restarting: true)
+    var after = before.loading(change.new, restarting: .allStopped)
     let unready = added.unready()
     for node in unready { after.nodes[node]?.isThere = false }
     let weaknesses = after.weaknesses(addedSince: before)
@@ -108,9 +108,10 @@ struct ResilienceReview {
     let machines = reach.machinesOrFailures(
       at: members.map { reach.destination(of: $0) }, from: state.localNode,
       state: change.store.journal.directory.path)
+    let addresses = state.addressesInUse(of: change.old, change.localNode.host?.resolver)
     var endpoints: LinkRisks.Endpoints = [:]
     for case (let id?, .success(let machine)) in zip(members.map(\.id?.value), machines) {
-      endpoints[id] = machine.endpoints(of: id, at: state.addressesInUse)
+      endpoints[id] = machine.endpoints(of: id, at: addresses)
     }
     return endpoints
   }

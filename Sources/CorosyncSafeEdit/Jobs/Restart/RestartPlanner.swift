@@ -166,7 +166,7 @@ struct RestartPlanner {
     if pending.isEmpty, !edit.plan.needsFullStop { return try planForDevices(after: edit) }
     let stopsAll =
       edit.plan.needsFullStop || edit.plan.restart?.manner == .allStopped
-      || current.contains(where: \.restart.needsAllStopped)
+      || edit.plan.leavesTrackedVotes || current.contains(where: \.restart.needsAllStopped)
     let groups =
       stopsAll ? [context.members] : oneByOne(try machines(toRestartFor: pending), for: change)
     return try checkedPlan(groups, file: live, formerFile: nil, change: change)

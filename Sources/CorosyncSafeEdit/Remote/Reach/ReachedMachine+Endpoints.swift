@@ -19,3 +19,11 @@ extension AddressTable {
     }
   }
 }
+
+extension ClusterState {
+  /// Returns the addresses in use; corosync reports none for a single node, so its file has to tell.
+  func addressesInUse(of file: Configuration, _ resolver: Resolver?) -> AddressTable {
+    let reported = addressesInUse
+    return reported.isEmpty ? AddressTable(file.locations(in: self, resolver)) : reported
+  }
+}
