@@ -20,7 +20,7 @@ enum PacemakerQuery: Sendable {
   /// The time limit in seconds.
   private static let limit = 15
 
-  /// The last timeout. A command asks several times, and must not wait that long each time.
+  /// The last timeout, which a command that asks several times must not wait for again.
   private static let lastTimeout = Mutex<(end: ContinuousClock.Instant, failure: Failure)?>(nil)
 
   /// The exit codes for an unknown option: `CRM_EX_USAGE`, and `CRM_EX_ERROR` in old releases.

@@ -23,7 +23,7 @@ struct DaemonCreatedKeyFilter {
   func isFilledIn(_ key: CmapKey) -> Bool {
     // The daemon records here which resources it watches.
     if key.hasPrefix("resources.") { return true }
-    // The parser stores the keys that it does not know as strings, so this is one of a newer daemon.
+    // The parser stores unknown keys as strings, so only a newer daemon can have made this one.
     if Self.isUnknown(key), let value = map[key], value.stringBytes == nil { return true }
     return switch transport {
     case .text("udp")?: isOfInterface(key, ["mcastaddr", "mcastport"]) || isDerivedNodeID(key)
