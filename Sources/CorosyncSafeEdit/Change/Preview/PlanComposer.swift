@@ -170,7 +170,8 @@ package struct PlanComposer: Sendable {
     }
     var clauses: [String: String] = [:]
     clauses[SystemService.corosync.name] = clause(
-      for: pending.corosync, needsAllStopped: edit.plan.restart?.manner == .allStopped)
+      for: pending.corosync,
+      needsAllStopped: edit.plan.restart?.manner == .allStopped || edit.plan.leavesTrackedVotes)
     clauses[SystemService.device.name] = clause(for: pending.device)
     return clauses
   }
