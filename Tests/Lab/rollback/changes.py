@@ -56,7 +56,7 @@ EXTRA_VOTE = Change("extra-vote", "quorum set --votes uno=2", "quorum_votes", PA
 TWO_NODE = Change("two-node", "quorum set two_node=1 --force two-node-on-proxmox", "two_node", PAIR)
 DEVICE_ADD = Change(
     "qdevice-add",
-    f"qdevice add {DEVICE_HOST} --algorithm ffsplit",
+    f"qdevice add {DEVICE_HOST} --algorithm ffsplit --force device-not-started",
     "model",
     replace(PAIR, has_qnetd=True),
 )
@@ -90,7 +90,7 @@ FOURTH_NODE_REMOVE = Change(
 MAJORITY = Change("majority", f"{SET_VOTES} uno=3", "quorum_votes", last_version=3)
 LMS_DEVICE_ADD = Change(
     "qdevice-add-lms",
-    f"qdevice add {DEVICE_HOST} --algorithm lms",
+    f"qdevice add {DEVICE_HOST} --algorithm lms --force device-not-started",
     "model",
     Layout(has_qnetd=True),
 )
