@@ -203,7 +203,12 @@ private struct ProxmoxMachine {
     try folder.write(
       "etc/pve/corosync.conf", content.replacing("config_version: 7", with: "config_version: 8"))
     try folder.write("dos.conf", Self.fileOfDos)
-    let ssh = "printf '%s\\n' \"$@\" >>'\(folder["words"])'\nexec cat '\(folder["dos.conf"])'\n"
+    let ssh = """
+      printf '%s\\n' "$@" >>'\(folder["words"])'
+      echo corosync-edit:start
+      exec cat '\(folder["dos.conf"])'
+
+      """
     try folder.write("bin/ssh", "#!/bin/sh\n\(ssh)", mode: 0o755)
     try folder.write("hang", Self.hang)
   }

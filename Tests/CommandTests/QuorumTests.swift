@@ -416,7 +416,7 @@ import Testing
       ),
       (
         QuorumTests.content(2, "two_node: 1"), "auto_tie_breaker=1", "no-node-can-fail",
-        "fails, the others lose quorum: the cluster has 2 votes, and needs 2"
+        "if uno fails, the others lose quorum: the cluster has 2 votes, and needs 2"
       ),
       (
         QuorumTests.content(3), "auto_tie_breaker=1", nil,
