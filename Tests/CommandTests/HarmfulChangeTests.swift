@@ -54,12 +54,15 @@ import Testing
   }
 
   @Test(arguments: settings)
-  func `set, apply and lint --base agree, and no restore is refused`(_ setting: Setting) throws {
+  func `set, apply and lint --base agree, and a forced change can be undone`(_ setting: Setting)
+    throws
+  {
     let bench = try CommandBench(setting.file)
-    func run(_ words: String...) throws -> CommandResult {
+    func run(all words: [String]) throws -> CommandResult {
       try bench.runBare(
         arguments: words + setting.options + ["--file", bench.live, "--state-dir", bench.state])
     }
+    func run(_ words: String...) throws -> CommandResult { try run(all: words) }
     try expectRefusal(run("set", setting.assignment, "--yes"), as: setting.id)
 
     let new = bench.folder["new.conf"]
@@ -71,9 +74,15 @@ import Testing
     #expect(try bench.text() == setting.file)
 
     // The faulty file can be changed, and each of these steps can be undone.
-    let steps = [
+    // Only a restore after which the cluster survives less needs the override again.
+    let weakens = ["no-node-can-fail", "two-node-on-proxmox"].contains(setting.id)
+    let redo = ["restore", "last", "--only-this", "--yes"]
+    var steps = [
       try run("apply", new, "--force", setting.id, "--yes"), try run("restore", "last", "--yes"),
-      try run("restore", "last", "--only-this", "--yes"),
+    ]
+    if weakens { try expectRefusal(run(all: redo), as: setting.id) }
+    steps += [
+      try run(all: redo + (weakens ? ["--force", setting.id] : [])),
       try run("set", "logging.debug=on", "--yes"),
     ]
     #expect(steps.allSatisfy { $0.status == 0 }, "\(steps)")

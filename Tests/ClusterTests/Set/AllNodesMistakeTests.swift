@@ -61,7 +61,8 @@ extension JobTests {
       try lab.stopDaemon("dos")
       try lab.startDaemon("dos")
       try lab.waitForMembership()
-      let added = try edit("node", "add", "cuatro", "--addr", "10.10.0.4", "--votes", "0", "--yes", on: "dos")
+      let added = try edit(
+        "node", "add", "cuatro", "--addr", "10.10.0.4", "--votes", "0", "--yes", on: "dos")
       #expect(added.errors.contains("cuatro can't be reached with ssh"), "\(added)")
       #expect(try lab.commonFile().contains("nodeid: 4"))
       _ = try edit("node", "remove", "cuatro", "--yes", "--force", "members")

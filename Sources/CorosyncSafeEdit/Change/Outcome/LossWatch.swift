@@ -33,8 +33,15 @@ struct LossWatch {
       let verb = rejoined.count == 1 ? "has" : "have"
       warnings.append("\(names(rejoined)) left the cluster meanwhile, and \(verb) rejoined")
     }
-    if hasLostQuorum { warnings.append("\(names(nodesThatLostQuorum)) lost quorum meanwhile") }
+    let withoutQuorum = nodesThatLostQuorum.union(outvoted(rejoined, in: configuration))
+    if !withoutQuorum.isEmpty { warnings.append("\(names(withoutQuorum)) lost quorum meanwhile") }
     return warnings
+  }
+
+  /// Returns nodes that have left if they can't have kept quorum, which nobody need have seen.
+  private func outvoted(_ nodes: Set<NodeID>, in configuration: Configuration) -> Set<NodeID> {
+    guard before?.quorum?.isQuorate == true, !nodes.isEmpty else { return [] }
+    return QuorumSettings(configuration).canBeQuorate(nodes, withDevice: true) ? [] : nodes
   }
 
   private func rejoinedMembers(in now: ClusterState?) -> Set<NodeID> {
