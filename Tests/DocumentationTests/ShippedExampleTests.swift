@@ -32,7 +32,7 @@ import Testing
 
   @Test func `the settings keep the layout of Proxmox VE`() throws {
     let pipeline = try pipeline(.action)
-    try pipeline.commit("cp \(Repository.path("Tests/Corpus/proxmox.conf")) corosync.conf")
+    try pipeline.commit("cp \(Repository.path("Tests/Data/Corpus/proxmox.conf")) corosync.conf")
     try pipeline.require("corosync-edit fmt --check .", in: "server")
     let withoutSettings = try pipeline.shell(
       "rm .corosync-edit; corosync-edit fmt --check .", in: "server")

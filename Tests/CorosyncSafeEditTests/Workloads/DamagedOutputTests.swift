@@ -115,7 +115,7 @@ extension DamagedOutputTests {
     ] + haFiles
 
   private static func recorded(_ name: String) throws -> String {
-    try Repository.text("Tests/Outputs/\(name)")
+    try Repository.text("Tests/Data/Outputs/\(name)")
   }
 
   private static func status(_ name: String, output: @escaping @Sendable () throws -> String)

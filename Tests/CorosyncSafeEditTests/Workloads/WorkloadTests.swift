@@ -116,7 +116,7 @@ struct WorkloadTests {
   }
 
   @Test func `a running Pacemaker is asked, and not its file`() throws {
-    let running = try Repository.text("Tests/Outputs/cibadmin.xml")
+    let running = try Repository.text("Tests/Data/Outputs/cibadmin.xml")
     let stale = running.replacing(
       #"stonith-enabled" value="false"#, with: #"stonith-enabled" value="true"#)
     func facts(socket: String, answer: String?) throws -> PacemakerFacts {

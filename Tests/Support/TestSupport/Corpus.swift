@@ -2,7 +2,7 @@ import Glibc
 
 /// Configuration files with the verdict of corosync 3.1.7 on each.
 ///
-/// A few are in `Tests/Corpus`. Those of public projects are in a folder named by the variable
+/// A few are in `Tests/Data/Corpus`. Those of public projects are in a folder named by the variable
 /// COROSYNC_CORPUS.
 public enum Corpus {
   /// A file of the corpus.
@@ -37,7 +37,7 @@ public enum Corpus {
   public static let files = Result { try folder.map(read) ?? [] }
 
   /// The package's own files, or the error of reading them.
-  public static let ownFiles = Result { try read(Repository.path("Tests/Corpus")) }
+  public static let ownFiles = Result { try read(Repository.path("Tests/Data/Corpus")) }
 
   /// All files, for the arguments of a test; without those that can't be read.
   public static var entries: [Entry] { ((try? ownFiles.get()) ?? []) + ((try? files.get()) ?? []) }

@@ -46,7 +46,7 @@ struct PacemakerHealthTests {
   }
 
   private static func log(_ name: String) throws -> String {
-    try Repository.text("Tests/Outputs/pacemaker-\(name).log")
+    try Repository.text("Tests/Data/Outputs/pacemaker-\(name).log")
   }
 
   @Test(arguments: ["", #"standby="true""#, #"maintenance="true""#])

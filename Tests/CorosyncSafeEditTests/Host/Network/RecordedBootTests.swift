@@ -5,7 +5,7 @@ import Testing
 
 @testable import CorosyncSafeEdit
 
-/// The warnings agree with what real network managers did; see Tests/Boots/README.md.
+/// The warnings agree with what real network managers did; see Tests/Data/Boots/README.md.
 struct RecordedBootTests {
   private struct Case {
     var fields: [Substring: String] = [:]
@@ -13,7 +13,7 @@ struct RecordedBootTests {
 
     init(_ name: String) throws {
       var path: String?
-      for line in try Repository.lines("Tests/Boots/\(name)") {
+      for line in try Repository.lines("Tests/Data/Boots/\(name)") {
         if line.hasPrefix("--- ") {
           path = String(line.dropFirst(4))
         } else if let path {
@@ -26,7 +26,7 @@ struct RecordedBootTests {
   }
 
   private static func names() throws -> [String] {
-    try LocalFileSystem().names(in: FilePath(Repository.path("Tests/Boots"))).map(\.string)
+    try LocalFileSystem().names(in: FilePath(Repository.path("Tests/Data/Boots"))).map(\.string)
       .filter { $0.hasSuffix(".txt") }.sorted()
   }
 

@@ -4,16 +4,16 @@ import TestSupport
 
 @testable import CorosyncSafeEdit
 
-/// The machine that Tests/Netlink/README.md describes.
+/// The machine that Tests/Data/Netlink/README.md describes.
 struct RecordedHost {
   var links: [UInt8]
   var addresses: [UInt8]
   var routes: [UInt8]
 
   init() throws {
-    links = try FileReader.read(Repository.path("Tests/Netlink/links.bin"))
-    addresses = try FileReader.read(Repository.path("Tests/Netlink/addresses.bin"))
-    routes = try FileReader.read(Repository.path("Tests/Netlink/routes.bin"))
+    links = try FileReader.read(Repository.path("Tests/Data/Netlink/links.bin"))
+    addresses = try FileReader.read(Repository.path("Tests/Data/Netlink/addresses.bin"))
+    routes = try FileReader.read(Repository.path("Tests/Data/Netlink/routes.bin"))
   }
 
   func snapshot(configured: ConfiguredAddresses? = nil, isProxmox: Bool = false) -> NetworkSnapshot?
