@@ -1,4 +1,5 @@
 import CorosyncConf
+import FoundationEssentials
 
 /// The lines and values of a settings file, in the forms in which editors save and people type them.
 enum LintSettingsText {
@@ -12,15 +13,9 @@ enum LintSettingsText {
 
   /// Returns the text of a file in UTF-8, or in UTF-16 with a byte order mark.
   static func decoded(_ bytes: [UInt8]) -> String {
-    let isBigEndian = bytes.starts(with: [0xFE, 0xFF])
-    guard isBigEndian || bytes.starts(with: [0xFF, 0xFE]) else {
-      return String(decoding: bytes, as: UTF8.self)
-    }
-    let units = stride(from: 0, to: bytes.count - 1, by: 2).map { index in
-      let unit = UInt16(bytes[index]) << 8 | UInt16(bytes[index + 1])
-      return isBigEndian ? unit : unit.byteSwapped
-    }
-    return String(decoding: units, as: UTF16.self)
+    let hasMark = bytes.starts(with: [0xFE, 0xFF]) || bytes.starts(with: [0xFF, 0xFE])
+    if hasMark, let text = String(bytes: bytes, encoding: .utf16) { return text }
+    return String(decoding: bytes, as: UTF8.self)
   }
 
   /// Replaces the characters that come with text copied from a web page or a word processor.

@@ -8,7 +8,9 @@ import Testing
 struct RepairTests {
   @Test(arguments: ExampleCase.all) func aRuleSaysWhatItsRepairsDo(_ example: ExampleCase) throws {
     let fixIts = example.ownFindings(in: example.text).flatMap(\.fixIts)
-    #expect(fixIts.isEmpty == (RuleSet.repair(of: example.id) == .byHand), "\(example)")
+    // A file is only converted if it has a byte order mark of UTF-16, which no string can hold.
+    let isByHand = RuleSet.repair(of: example.id) == .byHand || example.id == "text-encoding"
+    #expect(fixIts.isEmpty == isByHand, "\(example)")
     for fixIt in fixIts {
       #expect(fixIt.changesMap == (example.rule.repair == .changesMap), "\(example)")
       let trial = try RepairTrial(fixIt, Array(example.text.utf8), example.release)

@@ -46,10 +46,9 @@ struct TextFormatFaultFinderTests {
     Variant(
       "UTF-16 with a comment in Chinese", "text-encoding",
       bytes: wide("\u{FEFF}# 集群\r\n" + goodFile, bigEndian: true)),
-    Variant("UTF-16 without a mark", "text-encoding", bytes: wide(goodFile, bigEndian: false)),
-    Variant("big-endian without a mark", "text-encoding", bytes: wide(goodFile, bigEndian: true)),
     Variant(
-      "UTF-32 without a mark", "text-encoding", bytes: goodFile.utf8.flatMap { [$0, 0, 0, 0] }),
+      "UTF-32", "text-encoding",
+      bytes: [0xFF, 0xFE, 0, 0] + goodFile.utf8.flatMap { [$0, 0, 0, 0] }),
     Variant("two marks", "byte-order-mark", text: "\u{FEFF}\u{FEFF}" + goodFile),
     Variant("a mark read as Latin-1", "character-look-alike", text: "ï»¿" + goodFile),
     Variant("UTF-8 with a mark", "byte-order-mark", text: "\u{FEFF}" + goodFile),
@@ -186,10 +185,16 @@ struct TextFormatFaultFinderTests {
     #expect(found.flatMap(\.fixIts).isEmpty)
   }
 
+  @Test(arguments: [false, true]) func utf16WithoutAMarkIsNamedButNotConverted(bigEndian: Bool) {
+    let found = RuleSet.standard.check(
+      Configuration(Document(Self.wide(goodFile, bigEndian: bigEndian))))
+    #expect(found.map(\.rule) == ["text-encoding"] && found.flatMap(\.fixIts).isEmpty)
+  }
+
   /// Other faults are found once the text is right.
   @Test func theRepairIsMadeBesideOtherFaults() {
     let text = goodFile.replacing("nodeid: 3", with: "nodeid: 2").replacing("knet", with: "knot")
-    let source = LintSource(name: "-", bytes: Self.wide(text, bigEndian: false))
+    let source = LintSource(name: "-", bytes: Self.wide("\u{FEFF}" + text, bigEndian: false))
     let run = FixRun(source, with: Linter(LintOptions()), allowingUnsafe: false)
     #expect(run.bytes == Array(text.utf8))
   }
@@ -228,7 +233,7 @@ struct TextFormatFaultFinderTests {
     let secret = String(repeating: "Sk7", count: 50)
     let text = goodFile.replacing("  transport", with: "  key: \(secret)\n  transport")
     let texts = [
-      Self.wide("\u{FEFF}" + text, bigEndian: false), Self.wide(text, bigEndian: true),
+      Self.wide("\u{FEFF}" + text, bigEndian: false), Self.wide("\u{FEFF}" + text, bigEndian: true),
       Array(text.replacing("\n", with: "\r").utf8),
       Array(text.replacing("\n", with: "\r\r\n").utf8),
       Array(text.replacing("\n", with: "\\n").utf8),

@@ -114,7 +114,14 @@ extension TextFormatFaultFinder {
   }
 
   private static func encoding(_ document: Document) -> Diagnostic? {
-    guard let encoding = WideTextEncoding(of: document.bytes) else { return nil }
+    guard let encoding = WideTextEncoding(of: document.bytes) else {
+      let startsWithWideLetter = document.bytes.prefix(2).count { $0 == 0 } == 1
+      guard startsWithWideLetter, document.bytes.count > 1 else { return nil }
+      return finding(
+        .encoding, at: 0..<0,
+        "the file has NUL bytes between its letters, as UTF-16 has, which corosync can't read; "
+          + "save it as UTF-8")
+    }
     let text = encoding.decoded(document.bytes)
     // U+FFFD stands for bytes that could not be decoded, which a repair would lose.
     let isWhole = !text.unicodeScalars.contains("\u{FFFD}")

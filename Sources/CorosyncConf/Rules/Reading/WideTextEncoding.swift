@@ -4,40 +4,20 @@ struct WideTextEncoding {
   private let width: Int
   private let isBigEndian: Bool
 
-  /// The number of bytes in the byte order mark; 0 for a text without one.
-  let markLength: Int
+  /// The number of bytes in the byte order mark.
+  var markLength: Int { width }
 
   var name: String { "UTF-\(width * 8)" }
 
-  /// Detects the encoding by a byte order mark, or by zeros in every other byte; nil for other
-  /// texts.
+  /// Reads the byte order mark of a text; nil if it has none of these encodings.
   init?(of bytes: [UInt8]) {
     let marks: [(mark: [UInt8], isBigEndian: Bool)] = [
       ([0xFF, 0xFE, 0, 0], false), ([0, 0, 0xFE, 0xFF], true), ([0xFF, 0xFE], false),
       ([0xFE, 0xFF], true),
     ]
-    if let found = marks.first(where: { bytes.starts(with: $0.mark) }) {
-      width = found.mark.count
-      isBigEndian = found.isBigEndian
-      markLength = found.mark.count
-      return
-    }
-    guard bytes.containsByte(0) else { return nil }
-    // Without a mark, UTF-32 has three zeros beside each of the first letters.
-    for place in [0, 3] where bytes.count >= 16 {
-      guard (0..<16).allSatisfy({ (bytes[$0] != 0) == ($0 % 4 == place) }) else { continue }
-      width = 4
-      isBigEndian = place == 3
-      markLength = 0
-      return
-    }
-    var zeros = [0, 0]
-    for (index, byte) in bytes.enumerated() where byte == 0 { zeros[index % 2] += 1 }
-    guard max(zeros[0], zeros[1]) > bytes.count / 4, min(zeros[0], zeros[1]) <= bytes.count / 32
-    else { return nil }
-    width = 2
-    isBigEndian = zeros[0] > zeros[1]
-    markLength = 0
+    guard let found = marks.first(where: { bytes.starts(with: $0.mark) }) else { return nil }
+    width = found.mark.count
+    isBigEndian = found.isBigEndian
   }
 
   /// Returns the text without its byte order mark; bytes that can't be decoded become U+FFFD.
