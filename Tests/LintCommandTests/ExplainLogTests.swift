@@ -36,6 +36,26 @@ struct ExplainLogTests {
     #expect(result.errors.contains("the input is not UTF-8 text"))
   }
 
+  @Test func `the name of a file gets the commands that read it`() throws {
+    let bench = try LintBench()
+    try bench.write("my log", "Nov 21 04:05:09 uno pmxcfs[9]: [status] notice: node lost quorum\n")
+    let result = try bench.run(["explain", "my log"])
+    #expect(result.status == 1 && result.errors.contains("is a file"), "\(result)")
+    #expect(result.errors.contains("corosync-edit explain - <'my log'"), "\(result)")
+  }
+
+  @Test func `the lines that a wrapped log loses are counted`() throws {
+    let text = """
+      -- Boot 3f2a --
+      Nov 21 04:05:06 uno corosync[12]:   [KNET  ] link: host: 2 link: 0 is down
+      -- Boot 91bc --
+      Nov 21 04:05:09 uno pmxcfs[9]: [status] notice: node
+      lost quorum
+      """
+    let result = try LintBench().run(["explain", "-"], input: text)
+    #expect(result.errors.contains("skipped 1 line without a time"), "\(result)")
+  }
+
   @Test func aLogIsToldOnceAndWorstFirst() throws {
     let text = """
       Nov 21 04:05:06 uno corosync[12]:   [KNET  ] link: host: 2 link: 0 is down

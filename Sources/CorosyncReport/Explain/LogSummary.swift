@@ -33,6 +33,12 @@ public struct LogSummary: Sendable {
   /// False for input with more runs of NUL bytes than lines of a log, as in UTF-16 or an archive.
   package var isText: Bool { splitter.gapCount <= recognizedCount }
 
+  /// The number of lines without a time or a known message that follow a line with a time.
+  ///
+  /// A terminal or a mail program makes them by wrapping long lines, which can hide their messages.
+  package private(set) var continuationCount = 0
+  private var isAfterTimedLine = false
+
   // A start of corosync or pmxcfs always logs some warnings until the node has quorum. These are
   // counted apart. All three tables are by the number of the cause.
 
@@ -93,14 +99,25 @@ public struct LogSummary: Sendable {
   }
 
   private mutating func add(_ bytes: [UInt8], number: Int) {
-    for line in LogLine.all(inLine: bytes) {
-      let message = LogMessageFinder.standard.message(inLog: line)
-      if message != nil || line.time != nil || !line.programs.isEmpty { recognizedCount += 1 }
-      guard let message else { continue }
-      let time = line.time.map { String(decoding: $0.text, as: UTF8.self) }
-      let text = String(decoding: line.message, as: UTF8.self)
-      record(Entry(message: message, text: text, line: number, count: 1, first: time, last: time))
+    let lines = LogLine.all(inLine: bytes)
+    let recognizedBefore = recognizedCount
+    for line in lines { add(line, number: number) }
+    // journalctl adds lines of its own, such as "-- Boot 3f2a… --".
+    let isRecognized = recognizedCount > recognizedBefore || bytes.starts(with: "-- ".utf8)
+    if isRecognized {
+      isAfterTimedLine = lines.contains { $0.time != nil }
+    } else if isAfterTimedLine, !lines.isEmpty {
+      continuationCount += 1
     }
+  }
+
+  private mutating func add(_ line: LogLine, number: Int) {
+    let message = LogMessageFinder.standard.message(inLog: line)
+    if message != nil || line.time != nil || !line.programs.isEmpty { recognizedCount += 1 }
+    guard let message else { return }
+    let time = line.time.map { String(decoding: $0.text, as: UTF8.self) }
+    let text = String(decoding: line.message, as: UTF8.self)
+    record(Entry(message: message, text: text, line: number, count: 1, first: time, last: time))
   }
 
   /// Counts a line, either as a usual message of the start in progress or as a finding.

@@ -2,6 +2,8 @@ import ArgumentParser
 import CorosyncConf
 import CorosyncReport
 import CorosyncSafeEdit
+import CorosyncStore
+import SystemPackage
 
 struct ExplainCommand: CommandWithOutputOptions {
   static let configuration = CommandConfiguration(
@@ -52,10 +54,24 @@ struct ExplainCommand: CommandWithOutputOptions {
     case (.keys(let keys), _):
       try console.print(keys, Self.blocks(blocksOfCheck + keys.map(\.lines)))
     case (_, let check?): try console.print(check.json, Self.blocks(blocksOfCheck))
+    case (_, nil) where Self.isFile(text): throw Self.error(aboutFile: text)
     case (.messages(let messages), nil):
       try console.print(messages, Self.blocks(messages.map(\.lines)))
     case (nil, nil): throw Self.error(aboutUnknown: text)
     }
+  }
+
+  private static func isFile(_ text: String) -> Bool {
+    (try? BoundedFileSystem().status(at: FilePath(text)))?.kind == .regular
+  }
+
+  private static func error(aboutFile path: String) -> CommandError {
+    CommandError(
+      .refused, "\"\(escaped(path))\" is a file, and explain reads only its standard input",
+      hints: [
+        "for a log: \(command: "corosync-edit explain - <\(path: path)")",
+        "for a configuration: \(command: "corosync-edit lint \(path: path)")",
+      ])
   }
 
   private static func error(aboutUnknown text: String) -> CommandError {
@@ -84,6 +100,11 @@ struct ExplainCommand: CommandWithOutputOptions {
     }
     let entries = log.entries
     try console.print(entries, Self.blocks(entries.map(\.lines)))
+    if log.continuationCount > 0 {
+      console.note(
+        "note: skipped \(counted(log.continuationCount, "line")) without a time; if long lines "
+          + "were wrapped, messages may be missing, so use the log itself in place of a copy")
+    }
     if entries.isEmpty {
       throw CommandError(.refused, "no known message in \(counted(log.lineCount, "line"))")
     }
