@@ -22,6 +22,6 @@ for change in comparison["changes"]:
     print(f"{change['path']}: {change.get('new')} ({change['effect']})", file=sys.stderr)
 for hazard in comparison["hazards"]:
     print(f"warning: {hazard['message']}", file=sys.stderr)
-verdict = "refuse" if comparison["plan"]["refused"] else "accept"
-print(f"a reload would {verdict} the new file", file=sys.stderr)
+verdict = "refuse" if comparison["isRefused"] else "accept"
+print(f"apply would {verdict} the new file", file=sys.stderr)
 sys.stdout.buffer.write(bytes(new))

@@ -62,7 +62,10 @@ enum CommandJSON {
     }
     let before = FileComparison.Side(name: oldName, try readable(old, name: oldName))
     let after = FileComparison.Side(name: newName, try readable(new, name: newName))
-    return try JSONWriter.bytes(of: FileComparison(from: before, to: after))
+    let subject = HazardSubject(
+      from: before.configuration, to: after.configuration,
+      options: RuleOptions(profile: new.profile ?? old.profile))
+    return try JSONWriter.bytes(of: FileComparison(from: before, to: after, subject: subject))
   }
 
   /// Returns the meaning of a document; throws if corosync can't see its sections.

@@ -64,6 +64,13 @@ struct LintChangeTests {
     #expect(tuned.status == 0 && tuned.errors == "nothing found in 1 file\n", "\(tuned)")
   }
 
+  @Test(.verySlow) func `a variable of one host fails`() throws {
+    try commit(#"sed -i 's/aes256/{{ cipher | default("aes256") }}/' roles/*/templates/*"#)
+    let result = try lint(after: "mkdir host_vars; echo 'cipher: aes128' >host_vars/tres.yml")
+    let finding = /demo.tres.corosync.conf:.*\[copies-differ\]/
+    #expect(result.status == 1 && result.output.contains(finding), "\(result)")
+  }
+
   @Test func `a base that renders nothing fails`() throws {
     try commit("sed -i s/^corosync:/spare:/ inventory.yml")
     let result = try lint(after: "sed -i s/^spare:/corosync:/ inventory.yml")

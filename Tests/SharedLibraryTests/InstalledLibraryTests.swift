@@ -62,7 +62,7 @@ import Testing
       #"PYTHONPATH=site "$0/Examples/python/add_link.py" "$0/Examples/corosync.conf" "$1""#
     let added = try run(script, "10.10.2.0/24")
     #expect(added.status == 0 && added.output.contains("ring2_addr: 10.10.2.3\n"), "\(added)")
-    #expect(added.errors.hasSuffix("a reload would accept the new file\n"), "\(added)")
+    #expect(added.errors.hasSuffix("apply would accept the new file\n"), "\(added)")
     let refused = try run(script, "abc")
     #expect(refused.status == 1 && refused.output == "", "\(refused)")
     #expect(refused.errors.contains(/error: .*"abc"/), "\(refused)")

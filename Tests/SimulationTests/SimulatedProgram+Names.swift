@@ -22,7 +22,8 @@ extension SimulatedProgram {
   func host(beside file: String, node: @escaping @Sendable () -> NodeID?) -> HostReader? {
     if world.state.withLock({ $0.site == nil }), workloadFiles() == nil { return nil }
     var reader = HostReader(
-      users: .system, resolver: resolver, uidgidFiles: { _ in [] }, keyFile: { _ in .bytes(256) },
+      users: .system, resolver: resolver, uidgidFiles: { _ in [] },
+      keyFile: { .init(path: $0, content: .bytes(256)) },
       machine: { nil }, isAnyAnswering: { [self] hosts in hosts.contains(where: answers(at:)) },
       workloadFiles: { [self] in workloadFiles() })
     guard world.state.withLock({ $0.site?.isDetailed == true }) else { return reader }

@@ -297,7 +297,10 @@ class Document(_Operations):
         return decode_findings(_library.call_for_json(_library.lint, self._handle, file))
 
     def diff(self, new: Document, *, old_name: str = "-", new_name: str = "-") -> dict[str, Any]:
-        """The differences and the effect of a reload, as in "corosync-edit diff --format json"."""
+        """The differences and the effect of a reload, as in "corosync-edit diff --format json".
+
+        "isRefused" is true if the change needs a --force or another method, or adds an error.
+        """
         if not isinstance(new, Document):
             raise TypeError(f"new must be Document, not {type(new).__name__}")
         before = self._handle, _library.string(old_name, "name")

@@ -44,6 +44,13 @@ extension Diagnostic {
     return finding
   }
 
+  /// Returns this finding with a last note, which is about the finding's own place.
+  package func adding(note: String) -> Diagnostic {
+    var finding = self
+    finding.notes.append(Note(at: range, note))
+    return finding
+  }
+
   /// A copy of this finding without repairs.
   package var withoutFixIts: Diagnostic {
     var finding = self

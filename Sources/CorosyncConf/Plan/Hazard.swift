@@ -42,6 +42,11 @@ public struct Hazard: Sendable, Hashable {
     self.range = range
   }
 
+  /// True if the change needs a `--force` or another method, such as steps or a restart.
+  ///
+  /// False for a notice, and for a hazard that a change of all nodes avoids by itself.
+  public var isRefused: Bool { kind != .notice && remedy != .simultaneousReload }
+
   /// True if the hazard also concerns daemons that start with the file, and not only running ones.
   public var concernsStart: Bool { id.concernsStart }
 

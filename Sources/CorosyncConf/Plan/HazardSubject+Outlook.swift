@@ -22,7 +22,6 @@ extension HazardSubject {
     guard let cluster, !before.ids.subtracting(cluster.joinedIDs).isSubset(of: new.nodeIDs) else {
       return false
     }
-    let members = before.verdicts(of: [cluster.joinedIDs], device: cluster.hasDeviceVote ? nil : [])
-    return members.first?.isQuorate != true
+    return !before.canBeQuorate(cluster.joinedIDs, withDevice: cluster.hasDeviceVote)
   }
 }

@@ -91,6 +91,11 @@ package struct LineDifference {
     return (removed, added)
   }
 
+  /// The number of lines that were removed, or of those that were added if that is higher.
+  package var changedLineCount: Int {
+    max(rows.count { $0.kind == .removed }, rows.count { $0.kind == .added })
+  }
+
   /// The lines that differ, with their numbers: `+ 12:     token: 5000`; empty for equal contents.
   package var lines: [String] {
     rows.filter { $0.kind != .kept }.map { row in

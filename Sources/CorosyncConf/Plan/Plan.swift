@@ -63,8 +63,8 @@ public final class Plan: Sendable {
   /// True if the running cluster has a quorum device that is seen to give its votes.
   let hasDeviceVote: Bool
 
-  /// True if the daemons will expect more votes than the new file has, until all have stopped.
-  package let leavesTrackedVotes: Bool
+  /// True if some of the ``startFaults`` are not in the old file.
+  private let addsStartFault: Bool
 
   /// The votes of the present members.
   public struct MemberVotes: Sendable, Hashable {
@@ -105,17 +105,15 @@ public final class Plan: Sendable {
     refusals = faults.refusals
     startFaults = faults.startFaults
     hazards = rules.hazards(of: subject)
-    leavesTrackedVotes = subject.leavesTrackedVotes
+    addsStartFault = !faults.newStartFaults(over: old, options: subject.options).isEmpty
     let stepsAvoidHazard = hazards.contains { hazard in
       hazard.isRemovedBySteps || Hazard.ID.avoidedByOwnSteps.contains(hazard.id)
     }
     // Steps are pointless if the daemons refuse the new file, or if it adds a fault at their start.
-    let needsSteps =
-      stepsAvoidHazard && refusals.isEmpty
-      && faults.newStartFaults(over: old, options: subject.options).isEmpty
+    let needsSteps = stepsAvoidHazard && refusals.isEmpty && !addsStartFault
     migration = needsSteps ? Self.migration(subject, rules) : nil
 
-    restart = Restart(for: steps, from: old, to: new, cluster: subject.cluster)
+    restart = Restart(for: steps, of: subject)
     let restartsDevice =
       steps.contains(where: \.effect.isQdeviceRestart) && new.quorum.device != nil
     deviceRestart = restartsDevice ? new.nodes : []
@@ -157,15 +155,23 @@ public final class Plan: Sendable {
 
   /// What has to restart to avoid the hazards, in words.
   package var subjectOfRestart: String {
-    let remedies = needsFullStop || leavesTrackedVotes ? [] : hazards.map(\.remedy)
+    let stopsAll = needsFullStop || restart?.lowersTrackedVotes == true
+    let remedies = stopsAll ? [] : hazards.map(\.remedy)
     if remedies.contains(.restart) { return "corosync" }
     return remedies.contains(.deviceRestart) ? "corosync-qdevice" : "the whole cluster"
   }
 
   private var hasWorkingMigration: Bool { if case .success? = migration { true } else { false } }
 
-  /// True if the daemons refuse the reload.
+  /// True if the change needs a `--force` or another method, or corosync can't use the new file.
+  ///
+  /// See ``Hazard/isRefused``. ``isReloadRefused`` tells only what the daemons themselves refuse.
   public var isRefused: Bool {
+    !refusals.isEmpty || addsStartFault || hazards.contains(where: \.isRefused)
+  }
+
+  /// True if the daemons refuse the reload.
+  public var isReloadRefused: Bool {
     !refusals.isEmpty || hazards.contains { $0.kind == .refusedByReload }
   }
 }

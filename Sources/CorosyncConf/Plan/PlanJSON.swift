@@ -17,7 +17,7 @@ extension JSONObject {
       ]
     }
     self = [
-      "refused": plan.isRefused, "differences": plan.items.map { JSONObject($0) },
+      "refused": plan.isReloadRefused, "differences": plan.items.map { JSONObject($0) },
       "restart": needsRestart ? restart : nil,
       "deviceRestart": plan.deviceRestart.map { JSONObject($0) },
       "quorum": quorum, "steps": steps,

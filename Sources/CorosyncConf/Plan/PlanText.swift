@@ -263,9 +263,7 @@ extension PlanText {
     guard let restart = plan.restart else { return nil }
     let names = list(restart.nodes.map { escaped($0.label) })
     switch restart.manner {
-    case .allStopped:
-      return "stop corosync on all nodes, then start it: nodes with the old and the new value are "
-        + "incompatible"
+    case .allStopped: return restart.taskOfFullStop
     case .oneAtATime where restart.nodes.isEmpty: return "restart corosync on all nodes"
     case .oneAtATime:
       let losers = restart.losingQuorum.map { escaped($0.label) }

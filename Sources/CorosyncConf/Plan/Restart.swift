@@ -22,12 +22,27 @@ public struct Restart: Sendable {
   /// be stopped together.
   public let losingQuorum: [Node]
 
-  init?(
-    for steps: [Plan.Step], from old: Configuration, to new: Configuration, cluster: ClusterState?
-  ) {
+  /// True if the daemons expect more votes than the new file has, until all have stopped.
+  package let lowersTrackedVotes: Bool
+
+  /// The restart of ``Manner/allStopped`` as a task, with its reason.
+  package var taskOfFullStop: String {
+    let reason =
+      if lowersTrackedVotes {
+        "a node that restarts alone takes the expected votes over from the others"
+      } else {
+        "nodes with the old and the new value are incompatible"
+      }
+    return "stop corosync on all nodes, then start it: \(reason)"
+  }
+
+  init?(for steps: [Plan.Step], of subject: HazardSubject) {
+    let (old, new, cluster) = (subject.old, subject.new, subject.cluster)
     let waiting = steps.filter { $0.effect.isRestart }
-    guard !waiting.isEmpty else { return nil }
-    let needsFullStop = waiting.contains { Self.dividesNodes($0.change, from: old, to: new) }
+    lowersTrackedVotes = subject.leavesTrackedVotes
+    guard lowersTrackedVotes || !waiting.isEmpty else { return nil }
+    let needsFullStop =
+      lowersTrackedVotes || waiting.contains { Self.dividesNodes($0.change, from: old, to: new) }
     manner = needsFullStop ? .allStopped : .oneAtATime
     let preferred = Self.runningNodes(from: old, to: new, cluster: cluster)
     if needsFullStop {

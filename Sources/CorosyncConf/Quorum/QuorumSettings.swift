@@ -141,6 +141,15 @@ extension QuorumSettings {
     return cluster.verdicts
   }
 
+  /// True if these nodes have quorum without the others.
+  package func canBeQuorate(
+    _ ids: Set<NodeID>, withDevice: Bool, after history: History = .running
+  ) -> Bool {
+    // The nodes that can reach the quorum device; nil stands for all nodes.
+    let seeingDevice: Set<NodeID>? = withDevice ? nil : []
+    return verdicts(of: [ids], device: seeingDevice, after: history).contains(where: \.isQuorate)
+  }
+
   /// The ids of all nodes.
   package var ids: Set<NodeID> { Set(members.map(\.id)) }
 

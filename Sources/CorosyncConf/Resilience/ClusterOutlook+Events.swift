@@ -96,7 +96,15 @@ extension ClusterOutlook {
     let present = presentNodes
     guard startsWith.isVoting, present.count > 1 else { return [] }
     let reboots = changesTieBreakerAtStart ? present.map(Event.reboots) : []
-    return reboots + (hasUnfencedSplit ? [.split] : [])
+    return reboots + (hasUnfencedSplit || changesWinnerAtStart ? [.split] : [])
+  }
+
+  /// True if another node wins a tie once it has restarted, so that both halves can be quorate.
+  private var changesWinnerAtStart: Bool {
+    guard let now = runs.effectiveTieBreaker.winner(among: runs.ids),
+      let later = startsWith.effectiveTieBreaker.winner(among: runs.ids)
+    else { return false }
+    return now != later
   }
 
   /// Elsewhere two quorate halves are the convention of `two_node`, and what runs on top fences one.
@@ -143,6 +151,15 @@ extension [ClusterOutlook.Link] {
 }
 
 extension AutoTieBreaker {
+  fileprivate func winner(among ids: Set<NodeID>) -> NodeID? {
+    switch self {
+    case .off: nil
+    case .lowest: ids.min()
+    case .highest: ids.max()
+    case .nodes(let listed): listed.first(where: ids.contains)
+    }
+  }
+
   /// Returns the tie breaker without the listed nodes that have left, which corosync skips.
   fileprivate func among(_ ids: Set<NodeID>) -> AutoTieBreaker {
     if case .nodes(let listed) = self { .nodes(listed.filter(ids.contains)) } else { self }

@@ -4,7 +4,7 @@ enum ClusterNameUnusableRule: Rule {
     finds: "A cluster_name that is empty, is longer than 32 bytes, or contains characters other "
       + "than letters, digits, \"-\" and \"_\".",
     why: "corosync accepts it, but DLM and GFS2 use the name and refuse such names, and a quorum "
-      + "device requires a name. The name can't be changed while the cluster is running.",
+      + "device requires a name. A new name needs a restart of all nodes, and GFS2 stores it on disk.",
     example: ExampleBuilder.with { $0.setTotem("cluster_name", "my cluster") },
     fix: "Choose another name before the cluster is in use.",
     source: "mkfs.gfs2(8); dlm lockspace.c DLM_LOCKSPACE_LEN; corosync-qdevice(8)")

@@ -34,12 +34,15 @@ package struct FileComparison {
   package let plan: Plan
   package let difference: Difference
 
+  /// The change, if both sides are whole files; nil if one is the map of a running daemon.
+  private let changeOfFiles: HazardSubject?
+
   /// Compares two files.
   ///
   /// - Parameters:
   ///   - old: The file before the change.
   ///   - new: The file after the change.
-  ///   - subject: The same change with facts about a running cluster; nil if there are none.
+  ///   - subject: The same change with a profile or a running cluster; nil if there is neither.
   ///   - compared: The sections to compare if a side is the map of a running daemon; else nil.
   package init(
     from old: Side, to new: Side, subject: HazardSubject? = nil, in compared: Set<String>? = nil
@@ -48,6 +51,7 @@ package struct FileComparison {
     self.new = new
     let subject = subject ?? HazardSubject(from: old.configuration, to: new.configuration)
     plan = Plan(subject, in: compared)
+    changeOfFiles = compared == nil ? subject : nil
     let isSame = old.configuration.document.bytes == new.configuration.document.bytes
     let changesKeys = !plan.items.isEmpty || plan.oldVersion != plan.newVersion
     if isSame {
@@ -69,20 +73,42 @@ extension FileComparison {
   }
 }
 
+// MARK: The verdict
+
+extension FileComparison {
+  /// The hazards that `lint --base` finds too, and the notices of the plan.
+  private var hazards: [Hazard] {
+    guard let changeOfFiles, !new.isUnreadable else { return plan.hazards }
+    return HazardsOfFiles(subject: changeOfFiles, file: new.name).completing(plan.hazards)
+  }
+
+  /// The errors that the new file has, and the old one has not.
+  private var addedErrors: [Diagnostic] {
+    guard let options = changeOfFiles?.options else { return [] }
+    func errors(in side: Side) -> [Diagnostic] {
+      RuleSet.standard.check(side.configuration, options: options).filter { $0.severity == .error }
+    }
+    let found = errors(in: new)
+    return found.isEmpty ? [] : found.separated(known: errors(in: old)).new
+  }
+}
+
 extension FileComparison: Encodable {
   package func encode(to encoder: any Encoder) throws {
-    // The findings that keep a running daemon from loading the new file, or corosync from starting
-    // with it.
-    let findings = (plan.refusals + plan.startFaults).map {
+    let hazards = hazards
+    let addedErrors = addedErrors
+    let isRefused = plan.isRefused || !addedErrors.isEmpty || hazards.contains(where: \.isRefused)
+    let ofDaemon = plan.refusals + plan.startFaults
+    let findings = (ofDaemon + addedErrors.separated(known: ofDaemon).new).map {
       JSONObject($0, in: new.configuration.document, file: new.name)
     }
     let steps = PlanText(plan, from: old.configuration, to: new.configuration).steps
     let json: JSONObject = [
       "old": old.name, "new": new.name, "difference": difference.rawValue,
       "oldVersion": plan.oldVersion, "newVersion": plan.newVersion,
-      "needsHigherVersion": needsHigherVersion,
+      "needsHigherVersion": needsHigherVersion, "isRefused": isRefused,
       "changes": plan.steps.map { JSONObject($0) }, "plan": JSONObject(plan, steps: steps),
-      "hazards": plan.hazards.map { JSONObject($0, isRefused: $0.kind == .refusedByReload) },
+      "hazards": hazards.map { JSONObject($0, isRefused: $0.isRefused) },
       "findings": findings,
     ]
     try json.encode(to: encoder)

@@ -38,6 +38,9 @@ public struct FileReport: Sendable {
   /// True if the file had a former version to be compared with.
   let hasBase: Bool
 
+  /// True if the file is new, or differs from its former version.
+  let isChanged: Bool
+
   private let failsOn: Diagnostic.Severity
 
   /// The rules whose findings are shown, but don't fail the check.
@@ -60,13 +63,14 @@ public struct FileReport: Sendable {
     file = source.name
     identity = source.identity
     self.findings = findings
-    traits = checked.isDraft ? nil : ClusterTraits(checked.configuration)
+    traits = checked.isDraft ? nil : ClusterTraits(checked.configuration, base: checked.base)
     content = source.bytes.span.code()
     suppressions = checked.suppressions
     knownCount = checked.knownCount
     isTemplate = checked.isTemplate
     uncheckedParts = checked.uncheckedParts
     hasBase = source.base != nil
+    isChanged = source.base != source.bytes
     failsOn = options.failsOn
     toleratedRules = options.toleratedRules
     failure = nil
@@ -84,6 +88,7 @@ public struct FileReport: Sendable {
     isTemplate = false
     uncheckedParts = []
     hasBase = false
+    isChanged = false
     failsOn = .warning
     toleratedRules = []
     suppressions = SuppressionList()
@@ -122,6 +127,16 @@ package struct CrossFileCheck: Sendable {
   /// The highest number of other files that are kept in memory for notes.
   private static let cacheLimit = 64
 
+  private struct Version: Hashable {
+    let content: UInt64
+    let base: ClusterTraits.Base?
+
+    init(of report: FileReport) {
+      content = report.content
+      base = report.traits?.base
+    }
+  }
+
   /// The indices of the reports that were compared.
   private let reportIndices: [Int]
 
@@ -133,11 +148,11 @@ package struct CrossFileCheck: Sendable {
     Set(findings.flatMap { [reportIndices[$0.file], reportIndices[$0.otherFile]] }).sorted()
   }
 
-  /// Compares the files of the reports; of several files with the same content, only the first
-  /// counts.
+  /// Compares the files of the reports; of several files with the same content and the same base,
+  /// only the first counts.
   package init(_ reports: [FileReport]) {
     let configurations = reports.indices.filter { reports[$0].traits != nil }
-    reportIndices = configurations.uniqued { reports[$0].content }
+    reportIndices = configurations.uniqued { Version(of: reports[$0]) }
     findings = CrossFileRules.check(reportIndices.compactMap { reports[$0].traits })
   }
 
@@ -172,7 +187,9 @@ package struct CrossFileCheck: Sendable {
       for found in findingsOfFile {
         let fingerprint = maker.next(for: found.diagnostic)
         guard options.shows(found.diagnostic), !options.daemonOnly else { continue }
-        if let baseline = fileLinter.baseline, baseline.contains(fingerprint) { continue }
+        // The errors are about a change, which a baseline never hides.
+        let isKnown = fileLinter.baseline?.contains(fingerprint) == true
+        if isKnown, found.diagnostic.severity != .error { continue }
         if suppressions.suppress(found.diagnostic, in: document) { continue }
         let otherIndex = reportIndices[found.otherFile]
         guard let (other, otherSecrets) = read(otherIndex) else { continue }

@@ -57,6 +57,7 @@ extension LintSource {
   public func replacing(_ bytes: [UInt8]) -> LintSource {
     var source = LintSource(name: name, identity: identity, bytes: bytes, base: base)
     source.target = target
+    source.isNew = isNew
     return source
   }
 }

@@ -118,11 +118,18 @@ public struct Linter: Sendable {
       knownCount += 1 + finding.diagnostic.unmadeCount
     }
     var uncheckedParts = asTemplate?.uncheckedParts ?? []
-    if let note = change?.noteOnUnreadableBase { uncheckedParts.append(note) }
+    if let note = change?.noteOnUncheckedChange { uncheckedParts.append(note) }
     return ConfigurationWithFindings(
       configuration: configuration, suppressions: suppressions,
       findings: shown.filter { !isCoveredByBaseline($0) }, knownCount: knownCount,
-      isDraft: isDraft, isTemplate: isTemplate, uncheckedParts: uncheckedParts)
+      isDraft: isDraft, isTemplate: isTemplate, uncheckedParts: uncheckedParts,
+      base: base(of: source, change?.old ?? configuration))
+  }
+
+  /// Returns what the comparison of copies needs to know of a file's `former` configuration.
+  private func base(of source: LintSource, _ former: Configuration) -> ClusterTraits.Base? {
+    if source.isNew { return .missing }
+    return source.base == nil ? nil : .contents(former.codeOfSharedKeys)
   }
 
   private var activeRules: RuleSet { options.daemonOnly ? RuleSet.daemonOnly : rules }
@@ -219,6 +226,9 @@ public struct LintSource: Sendable {
   /// The content in the branch into which the change from ``base`` goes; nil if it is ``base``.
   var target: [UInt8]?
 
+  /// True if a change is checked that adds this file.
+  var isNew = false
+
   /// Creates a source; `base` is the older content that `bytes` replaces, if there is any.
   public init(name: String, identity: String? = nil, bytes: [UInt8], base: [UInt8]? = nil) {
     self.name = name
@@ -248,6 +258,7 @@ struct ConfigurationWithFindings {
   /// True if the file was checked as a template.
   let isTemplate: Bool
   let uncheckedParts: [TemplateCheck.UncheckedPart]
+  let base: ClusterTraits.Base?
 }
 
 /// The options of a ``Linter``.

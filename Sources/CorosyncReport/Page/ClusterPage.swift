@@ -171,14 +171,14 @@ public struct ClusterPage: Sendable {
     // `accepted` hazards are those that a reload accepts, although they harm the cluster.
     let isDangerous = plan.hazards.contains { $0.kind == .accepted }
     let text =
-      if plan.isRefused {
+      if plan.isReloadRefused {
         "a reload refuses it"
       } else if isDangerous {
         "a reload accepts it, but it is harmful"
       } else {
         "a reload accepts it"
       }
-    return fact("change", "The change", text, plan.isRefused || isDangerous ? "bad" : "good")
+    return fact("change", "The change", text, plan.isReloadRefused || isDangerous ? "bad" : "good")
   }
 
   private var counts: String {

@@ -74,7 +74,7 @@ package struct LostNodeRemoval {
   /// True if neither the two files nor the state of the cluster give a reason to refuse the change.
   var isAccepted: Bool {
     let plan = Plan(from: file, to: result, cluster: state)
-    return !plan.isRefused && plan.hazards.allSatisfy { $0.kind == .notice }
+    return !plan.isReloadRefused && plan.hazards.allSatisfy { $0.kind == .notice }
   }
 
   /// The removal of just one of the ``nodes``, if that avoids an instant without quorum; else nil.

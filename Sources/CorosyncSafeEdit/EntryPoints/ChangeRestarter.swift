@@ -61,6 +61,7 @@ final class ChangeRestarter {
     plan.edit.restarts.shown = job.shownPlan
     plan.checks.newLinks = plan.edit.checks.newLinks
     plan.checks.risks = plan.edit.checks.risks
+    plan.checks.notes = plan.edit.checks.notes
     return plan
   }
 

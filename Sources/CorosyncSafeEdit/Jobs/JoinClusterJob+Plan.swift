@@ -250,7 +250,7 @@ extension JoinClusterJob {
     try context.requireSBD(
       on: enablesPacemaker ? context.outsiders : job.pacemakerMachines(context))
     if let file = documents.last.map({ Configuration($0) }) {
-      shown.warn(try checkNewLinks(in: file, joining: isNewCluster ? nil : cluster, context))
+      try checkNewLinks(in: file, joining: isNewCluster ? nil : cluster, context, &shown)
     }
     return JobPlan(job: job, shown: shown)
   }
@@ -289,12 +289,13 @@ extension JoinClusterJob {
     }
   }
 
-  /// Throws if a reboot or one cable would keep a new machine out, and no member; returns warnings.
+  /// Throws if a reboot or one cable would keep a new machine out, and no member.
   ///
   /// `cluster` is the file that the members run; nil for a new cluster.
   private static func checkNewLinks(
-    in file: Configuration, joining cluster: Configuration?, _ context: JobContext
-  ) throws(StepFailure) -> [String] {
+    in file: Configuration, joining cluster: Configuration?, _ context: JobContext,
+    _ shown: inout ShownPlan
+  ) throws(StepFailure) {
     let addresses = AddressTable(file.locations(in: nil, context.runner.machine.impatientResolver))
     func endpoints(of machines: [Participant]) -> LinkRisks.Endpoints {
       var endpoints: LinkRisks.Endpoints = [:]
@@ -304,12 +305,12 @@ extension JoinClusterJob {
       return endpoints
     }
     let ofNewMachines = endpoints(of: context.outsiders)
-    try context.refuse(
-      LinkRisks(file: file, endpoints: ofNewMachines)
-        .objections(comparedTo: cluster) { endpoints(of: context.members) })
-    return LinkWeakness.all(
-      of: ofNewMachines, in: file, isOfProxmox: false, addressesOn: file.links
-    ).map(\.message)
+    let risks = LinkRisks(file: file, endpoints: ofNewMachines)
+    try context.refuse(risks.objections(comparedTo: cluster) { endpoints(of: context.members) })
+    shown.notes += risks.notes(comparedTo: cluster)
+    let weaknesses = LinkWeakness.all(
+      of: ofNewMachines, in: file, isOfProxmox: false, addressesOn: file.links)
+    shown.warn(weaknesses.map(\.message))
   }
 }
 

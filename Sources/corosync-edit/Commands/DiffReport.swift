@@ -72,7 +72,7 @@ struct DiffReport {
 
   /// A note that a refused reload also drops the changes that would take effect on their own.
   private var nothingTaken: [String] {
-    guard plan.isRefused && plan.items.count > 1 else { return [] }
+    guard plan.isReloadRefused && plan.items.count > 1 else { return [] }
     return ["the reload is refused as a whole: none of these changes takes effect"]
   }
 

@@ -5,22 +5,22 @@ extension JobTests {
   /// The example role that does the same on every host, whatever its state.
   struct EveryHostPlaybookTests {
     private static let sshFolder = "/run/home/.ssh"
+    private static let hosts = ClusterTests.nodes + ["cuatro"]
 
     private let cluster: LabCluster
     private let ansible: AnsibleController
 
     init() throws {
-      cluster = try LabCluster(["--ssh", "--no-start"])
+      cluster = try LabCluster(["--ssh", "--no-start", "--nodes", "4"])
       ansible = try AnsibleController(for: cluster, sshOptions: "-F /etc/ssh/controller_config")
     }
 
-    @Test func `all nodes join on the first day, after missed changes and after a reinstallation`()
-      throws
+    @Test func `hosts join on the first day, after missed changes, reinstalled, and later`() throws
     {
       defer { cluster.takeDown() }
       try leaveSSHAccessToRole()
       try ansible.folder.write("authkey", String(repeating: "0123456789abcdef", count: 16))
-      for node in ClusterTests.nodes { try reinstall(node) }
+      for node in Self.hosts { try reinstall(node) }
       // The package of Debian starts its example, and that of RHEL has none.
       try cluster.require("systemctl start corosync", on: "dos")
       try cluster.require("rm /etc/corosync/corosync.conf", on: "tres")
@@ -39,6 +39,10 @@ extension JobTests {
       try cluster.stopDaemon("tres")
       try reinstall("tres")
       try converge(token: 5000, bringingBack: "tres")
+
+      try converge(token: 5000, hostCount: 4, bringingBack: "cuatro")
+      try cluster.stopDaemon("cuatro")
+      try cluster.require("corosync-edit restore last --yes && corosync-edit verify")
     }
 
     /// Lets only Ansible use the lab's key, so that the nodes need the keys that the role installs.
@@ -55,7 +59,7 @@ extension JobTests {
           "lab_key.pub", with: "lab_key.pub \(Self.sshFolder)/authorized_keys"),
       ]
       for (name, text) in files { try CommandFile.write(Array(text.utf8), to: "\(folder)/\(name)") }
-      for node in ClusterTests.nodes {
+      for node in Self.hosts {
         for verb in ["stop", "start"] { try cluster.ssh(verb, node) }
       }
       try cluster.require("ssh -o BatchMode=yes dos true", status: 255)
@@ -67,8 +71,10 @@ extension JobTests {
     }
 
     /// Expects that the playbook makes one cluster, and that a second run changes nothing.
-    private func converge(token: Int, bringingBack absent: String? = nil) throws {
-      let hosts = ClusterTests.nodes.enumerated().map { index, name in
+    private func converge(token: Int, hostCount: Int = 3, bringingBack absent: String? = nil) throws
+    {
+      let names = Array(Self.hosts.prefix(hostCount))
+      let hosts = names.enumerated().map { index, name in
         "\(name): {corosync_nodeid: \(index + 1), corosync_addresses: [10.10.0.\(index + 1)]}"
       }
       try ansible.folder.write(
@@ -92,9 +98,10 @@ extension JobTests {
       #expect(first.contains(/changed=[1-9]/), "\(first)")
       // The members are asked while the node is still absent, and may say so.
       for warning in first.split(separator: "[WARNING]: ").dropFirst() {
+        if hostCount == 4, warning.contains(/^to do for cuatro|even-votes/) { continue }
         #expect(absent.map { warning.hasPrefix("\($0) ") } == true, "\(first)")
       }
-      #expect(try cluster.commonFile().contains("token: \(token)\n"))
+      #expect(try cluster.commonFile(of: names).contains("token: \(token)\n"))
       let second = try ansible.play(playbook)
       #expect(!second.contains(/changed=[1-9]|WARNING/), "\(second)")
     }

@@ -80,7 +80,9 @@ extension JobTests {
 
     @Test func `the module reports what blocks a change, also in check mode`() throws {
       defer { cluster.takeDown() }
-      let playbook = try folder.write("template.yml", Self.templatePlaybook)
+      // The added node has no machine.
+      let playbook = try folder.write(
+        "template.yml", Self.templatePlaybook + "        force: [no-node-can-fail]\n")
       try #require(
         try cluster.edit(
           "node", "add", "cuatro", "--addr=10.10.0.4", "-o", folder["corosync.conf.j2"]

@@ -28,10 +28,11 @@ import Testing
 
     try lab.require("corosync-edit link remove 1 --yes")
     try lab.require("corosync-edit node remove tres --stop --with-files --yes")
-    try lab.require(
-      "corosync-edit node add tres --addr 0=10.10.1.3 --start --dry-run", prints: unlisted)
-    try lab.require(
-      "corosync-edit create other --node tres=10.10.1.3 --start --dry-run", prints: unlisted)
+    for command in ["node add tres --addr 0=10.10.1.3", "create other --node tres=10.10.1.3"] {
+      try lab.require(
+        "corosync-edit \(command) --start --dry-run --force address-not-persistent",
+        prints: unlisted)
+    }
   }
 
   @Test func aReloadNamesThePortAndTheNICOfALinkThatWasAddedByHand() throws {

@@ -119,7 +119,8 @@ import Testing
     try lab.require("systemctl disable corosync && systemctl disable corosync-qdevice")
     try lab.require("systemctl disable corosync && systemctl disable pacemaker", on: "dos")
     try lab.require(
-      "corosync-edit qdevice add 10.10.0.100 --algorithm ffsplit --dry-run", on: "dos",
+      "corosync-edit qdevice add 10.10.0.100 --algorithm ffsplit --confirm-within 5m --dry-run "
+        + "--force device-not-started", on: "dos",
       prints: "systemctl start corosync-qdevice")
     let setup = "corosync-edit qdevice setup 10.10.0.100"
     let plan = try lab.require("\(setup) --dry-run")

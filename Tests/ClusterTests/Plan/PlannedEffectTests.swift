@@ -28,7 +28,8 @@ struct PlannedEffectTests {
     for kind in kinds {
       let before = kind.from(file).version(1)
       let plan = Plan(from: before.configuration, to: kind.edit(before).version(2).configuration)
-      #expect((plan.isRefused ? .refused : plan.items.first?.effect) == kind.word, "\(kind.name)")
+      #expect(
+        (plan.isReloadRefused ? .refused : plan.items.first?.effect) == kind.word, "\(kind.name)")
     }
   }
 }

@@ -86,6 +86,7 @@ import Testing
     var repair = "corosync-edit doctor --fix --yes"
     if editors.count > 1 {
       try lab.require(repair, status: 1, prints: "a change may refuse it")
+      try lab.require("\(repair) --from dos", status: 1, prints: "to override: --force")
       repair += " --from tres"
     }
     try lab.require(repair)
@@ -112,6 +113,27 @@ import Testing
       "corosync-edit create farm --node uno=10.10.0.1 --node dos=10.10.0.2 --node tres=10.10.0.3 --start"
     try lab.require("\(creation) --yes", status: 1, prints: "[\(check)]")
     try lab.require("\(creation) --dry-run --force \(check)")
+  }
+
+  @Test func aPlanSaysIfNobodyKnowsWhetherTheLastAddressLasts() throws {
+    let lab = try LabCluster.withSSH(["--networks", "3"])
+    defer { lab.takeDown() }
+    func doubts(of command: String) throws -> [Substring] {
+      try lab.require("corosync-edit \(command) --dry-run").split(separator: "\n")
+        .filter { $0.contains("could not tell") }
+    }
+    let move = "link move 0 --network 10.10.1.0/24"
+    #expect(try doubts(of: move).map { $0.contains("no known network manager") } == [true])
+    #expect(try doubts(of: "link add --network 10.10.1.0/24") == [])
+
+    try lab.requireOnEachNode(
+      #"mkdir -p /etc/network; printf "auto net1\niface net1 inet static\n"#
+        + #" address 10.10.1.$k/24\n" >/etc/network/interfaces"#)
+    #expect(try doubts(of: move) == [])
+    try lab.require(
+      "mkdir -p /etc/systemd/network; ln -s old.network /etc/systemd/network/old.network",
+      on: "dos")
+    #expect(try doubts(of: move).map { $0.contains(/on dos: .*old\.network/) } == [true])
   }
 
   // MARK: Votes and cables

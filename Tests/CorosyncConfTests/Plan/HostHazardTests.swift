@@ -10,7 +10,7 @@ struct HostHazardTests {
   ) -> [String] {
     let subject = HazardSubject(from: old.configuration, to: new.configuration, host: host)
     let plan = Plan(subject)
-    #expect(plan.isRefused == !plan.hazards.isEmpty)
+    #expect(plan.isReloadRefused == !plan.hazards.isEmpty)
     return plan.hazards.map(\.id.rawValue)
   }
 

@@ -29,7 +29,7 @@ import Testing
     }
     let plan = Plan(from: file(1, 2), to: file(2, 1))
     #expect(plan.hazards.map(\.id) == ["node-id-changed", "node-id-changed"])
-    #expect(plan.isRefused && plan.migration == nil)
+    #expect(plan.isReloadRefused && plan.migration == nil)
   }
 
   private func configuration(_ random: inout SplitMix64) -> Configuration {

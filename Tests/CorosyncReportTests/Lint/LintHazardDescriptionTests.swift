@@ -1,5 +1,6 @@
 import CorosyncConf
 import CorosyncReport
+import FoundationEssentials
 import TestSupport
 import Testing
 
@@ -153,7 +154,7 @@ struct LintHazardDescriptionTests {
     Change(
       "key-exposed-on-proxmox", to: ExampleBuilder.totem("key: \(inlineKey)"), at: "key:",
       "key renew"),
-    Change("change-not-judged", from: LintBench.faulty, to: goodFile, at: "totem", "--dry-run"),
+    Change("change-not-judged", from: LintBench.faulty, to: moved, at: "totem", "--dry-run"),
   ]
 
   private static func tracking(votesOfFirstTwo votes: Int) -> String {
@@ -162,15 +163,19 @@ struct LintHazardDescriptionTests {
     }
   }
 
-  private func findings(from old: String, to new: String) -> [LintFinding] {
+  private func options(for new: String) -> LintOptions {
     var options = LintOptions()
     options.release = .debian12
     if new.contains("tres.example.org") || new.contains(Self.inlineKey) {
       options.rules.profile = .proxmox
     }
     options.selected = Set(LintHazardDescription.all.map(\.id) + [LintRules.unusedSuppression])
+    return options
+  }
+
+  private func findings(from old: String, to new: String) -> [LintFinding] {
     let source = LintSource(name: "corosync.conf", bytes: Array(new.utf8), base: Array(old.utf8))
-    return Linter(options).lint(source).findings
+    return Linter(options(for: new)).lint(source).findings
   }
 
   @Test func `every rule has an example`() {
@@ -183,6 +188,56 @@ struct LintHazardDescriptionTests {
     let lines = change.new.split(separator: "\n", omittingEmptySubsequences: false)
     #expect(lines[finding.span.start.line - 1].contains(change.line), "\(finding.span)")
     #expect(finding.message.contains(change.advice), "\(finding.message)")
+  }
+
+  @Test(arguments: changes.filter { $0.rule != "change-not-judged" })
+  func `diff gives the verdict of lint`(_ change: Change) throws {
+    struct Verdict: Decodable {
+      struct Hazard: Decodable {
+        let id: String
+        let isRefused: Bool
+      }
+      let isRefused: Bool
+      let hazards: [Hazard]
+    }
+    let options = options(for: change.new)
+    let (old, new) = (
+      Configuration(Document(change.old, release: options.release)),
+      Configuration(Document(change.new, release: options.release))
+    )
+    let comparison = FileComparison(
+      from: .init(name: "old", old), to: .init(name: "new", new),
+      subject: HazardSubject(from: old, to: new, options: options.rules))
+    let verdict = try JSONDecoder().decode(Verdict.self, from: JSONEncoder().encode(comparison))
+
+    let errors = findings(from: change.old, to: change.new).filter { $0.severity == .error }
+    let refused = verdict.hazards.filter(\.isRefused).map { RuleID(rawValue: $0.id) }
+    #expect(Set(refused.filter { !$0.isAddedMistake }) == Set(errors.map(\.rule)))
+    #expect(verdict.isRefused == !refused.isEmpty)
+  }
+
+  @Test(arguments: changes, ["", "logging {\n  debug: {{ debug }}\n}\n"])
+  func `each finding shows the comment that accepts it`(_ change: Change, tail: String) throws {
+    let (old, new) = (change.old + tail, change.new + tail)
+    var lines = new.split(separator: "\n", omittingEmptySubsequences: false)
+    for finding in findings(from: old, to: new).reversed() {
+      let comment = try #require(finding.notes.last?.message.firstMatch(of: /# corosync-edit.*/))
+      lines.insert(comment.0, at: finding.span.start.line - 1)
+    }
+    #expect(findings(from: old, to: lines.joined(separator: "\n")).map(\.rule) == [])
+  }
+
+  @Test(arguments: [
+    LintBench.faulty, goodFile.replacing("10.0.0.2", with: "10.0.0.1"),
+    goodFile.replacing("}\n", with: "", maxReplacements: 1),
+  ]) func `the repair of a broken file passes, and is said not to be checked`(broken: String) {
+    let repaired = goodFile.replacing("config_version: 1", with: "config_version: 2")
+    let report = Linter().lint(
+      LintSource(name: "corosync.conf", bytes: Array(repaired.utf8), base: Array(broken.utf8)))
+    #expect(report.findings.map(\.message) == [])
+    #expect(report.uncheckedParts.map { $0.message.contains("--dry-run") } == [true])
+    let withMore = goodFile.replacing("nodeid: 3", with: "nodeid: 9")
+    #expect(findings(from: broken, to: withMore).map(\.rule) == ["change-not-judged"])
   }
 
   @Test func `every hazard has a description`() {
@@ -292,7 +347,7 @@ struct LintHazardDescriptionTests {
   }
 
   @Test func `a comment accepts one move of a link, and no later one`() {
-    #expect(findings(from: goodFile, to: Self.moved).map(\.notes.count) == [2])
+    #expect(findings(from: goodFile, to: Self.moved).map(\.notes.count) == [3])
     let accepted = Self.moved.replacing(
       "    ring0_addr: 10.9.0.1",
       with: "# corosync-edit: ignore link-address-changed new rack\n    ring0_addr: 10.9.0.1")
@@ -301,7 +356,7 @@ struct LintHazardDescriptionTests {
     #expect(findings(from: accepted, to: accepted + "# more\n").isEmpty)
     let again = accepted.replacing("10.9.0.1", with: "10.9.0.11")
     #expect(
-      findings(from: accepted, to: again).first?.notes.first?.message.contains("new reason") == true
+      findings(from: accepted, to: again).first?.notes.last?.message.contains("new reason") == true
     )
     #expect(findings(from: accepted, to: again.replacing("new rack", with: "typo")).isEmpty)
   }

@@ -2,6 +2,7 @@
 
 import copy
 import dataclasses
+import doctest
 import errno
 import os
 import pickle
@@ -26,6 +27,22 @@ from corosync_conf import (
 EXAMPLE_PATH = Path(sys.argv.pop(1))
 EXAMPLE = EXAMPLE_PATH.read_bytes()
 SECRET = "Zq8Xw3Kp9Lm2Vb7Rt5Yh"
+
+
+class VerdictTests(unittest.TestCase):
+    def test_the_sample_prints_what_the_page_shows(self):
+        page = (EXAMPLE_PATH.parents[1] / "Documentation/python.md").read_text()
+        sample = page.split("```pycon\n")[1].split("```")[0]
+        sample = sample.replace('"corosync.conf"', repr(str(EXAMPLE_PATH)))
+        test = doctest.DocTestParser().get_doctest(sample, {}, "python.md", None, 0)
+        result = doctest.DocTestRunner().run(test)
+        self.assertEqual((result.failed, result.attempted), (0, sample.count(">>>")))
+
+    def test_a_harmless_change_passes_and_a_new_error_does_not(self):
+        old = Document(EXAMPLE)
+        for token, is_refused in [(b"5000", False), (b"100000", True), (b"abc", True)]:
+            new = Document(EXAMPLE.replace(b"token: 3000", b"token: " + token))
+            self.assertEqual(old.diff(new)["isRefused"], is_refused, token)
 
 
 class SaveTests(unittest.TestCase):

@@ -17,8 +17,8 @@ package enum NoNodeCanFailHazard: HazardRule {
     let now = subject.outlook
     var withVote = now
     withVote.hasDeviceVote = true
-    // A device that gives no vote now may come back, unless it is removed.
-    let mayGetVote = !now.hasDeviceVote && subject.new.quorum.device != nil
+    // A device that gives no vote now may come back, unless it is removed; so may absent nodes.
+    let mayGetVote = !now.hasDeviceVote && subject.new.quorum.device != nil && absent.isEmpty
     for before in mayGetVote ? [now, withVote] : [now] {
       // Other rules refuse what only lasts until a restart.
       var after = before.loading(subject.new, restarting: .allStopped)

@@ -12,7 +12,9 @@ enum TieBreakerPendingHazard: HazardRule {
     }
     let before = subject.outlook
     let added = before.loading(subject.new, restarting: nil).weaknesses(addedSince: before)
-    guard let node = added.first(where: { $0.loss == .secondQuorum })?.event.node else { return [] }
+    guard let weakness = added.first(where: { $0.loss == .secondQuorum }),
+      let node = weakness.event.node ?? before.presentNodes.first
+    else { return [] }
     let quorum = subject.new.quorum
     return [
       hazard(

@@ -31,12 +31,23 @@ package final class ClusterTraits: Sendable {
   /// The multicast group of the cluster; nil unless the transport is udp.
   let group: MulticastGroup?
 
-  /// A hash of all keys and values, which is only comparable within one run of a program; 0 for a
-  /// file without a version, whose copies are not compared.
+  /// The ``Configuration/codeOfSharedKeys``; 0 for a file that has neither a version nor a base,
+  /// whose copies are not compared.
   let contents: UInt64
 
+  /// The state of a file before the change that is checked.
+  package enum Base: Sendable, Hashable {
+    case missing
+    /// The file had this ``Configuration/codeOfSharedKeys``.
+    case contents(UInt64)
+  }
+
+  /// Nil if no change is checked.
+  package let base: Base?
+
   /// Creates the traits of a configuration.
-  package init(_ configuration: Configuration) {
+  package init(_ configuration: Configuration, base: Base? = nil) {
+    self.base = base
     let name = configuration.totem.clusterName
     self.name = name?.value ?? ""
     nameRange = name?.range ?? configuration.place(ofSection: "totem")
@@ -53,13 +64,23 @@ package final class ClusterTraits: Sendable {
     }
     group = configuration.totem.transport == .udp ? MulticastGroup(configuration) : nil
     let isVersioned = (version?.value ?? 0) > 0
-    let entries = isVersioned ? configuration.projection.entries : []
-    contents = entries.indices.reduce(0) { code, index in
-      code.mixed(with: entries[index].key.description.code()).mixed(with: entries[index].value.code)
-    }
+    contents = isVersioned || base != nil ? configuration.codeOfSharedKeys : 0
   }
 
   func port(of address: NodeAddress) -> Int { ports[address.linkNumber] ?? 0 }
+}
+
+extension Configuration {
+  /// A hash of the keys and values that all nodes must share, which are all but `bindnetaddr`.
+  ///
+  /// It is only comparable within one run of a program.
+  package var codeOfSharedKeys: UInt64 {
+    projection.entries.reduce(0) { code, entry in
+      let key = entry.key.description
+      if key.utf8.reversed().starts(with: ".bindnetaddr".utf8.reversed()) { return code }
+      return code.mixed(with: key.code()).mixed(with: entry.value.code)
+    }
+  }
 }
 
 extension CmapValue {

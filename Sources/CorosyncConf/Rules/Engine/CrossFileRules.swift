@@ -10,8 +10,9 @@ package enum CrossFileRules {
     "multicast-shared": "Two clusters with the udp transport use the same multicast address with "
       + "the same or adjacent ports. udp also sends from mcastport - 1.",
     "copies-differ": "Two files of one cluster have the same config_version but different "
-      + "contents. Nodes that load them join each other unnoticed, and differing timers or keys "
-      + "cause undefined behaviour.",
+      + "contents, apart from bindnetaddr. Nodes that load them join each other unnoticed, and "
+      + "differing timers or keys cause undefined behaviour. With --base, it is an error if copies "
+      + "that were equal now differ, whatever their versions.",
   ]
 
   /// The names of the findings.
@@ -29,7 +30,10 @@ package enum CrossFileRules {
   package static func check(_ clusters: [ClusterTraits]) -> [CrossFileFinding] {
     guard clusters.count > 1 else { return [] }
     let files = clusters.indices.map { FileWithTraits(file: $0, traits: clusters[$0]) }
-    let findings = nameFindings(files) + addressFindings(files) + multicastFindings(files)
+    let ofChange = findingsAboutDivergedCopies(files)
+    let diverged = Set(ofChange.flatMap { [$0.file, $0.otherFile] })
+    let ofNames = nameFindings(files).filter { !diverged.contains($0.file) }
+    let findings = ofChange + ofNames + addressFindings(files) + multicastFindings(files)
     func order(_ finding: CrossFileFinding) -> (file: Int, offset: Int, rule: String) {
       (finding.file, finding.diagnostic.range.lowerBound, finding.diagnostic.rule.rawValue)
     }
@@ -50,6 +54,14 @@ package enum CrossFileRules {
       traits.name == other.traits.name
         && !traits.identities.isDisjoint(with: other.traits.identities)
     }
+
+    /// Returns false if both the names and all addresses differ, as those of two clusters do.
+    func mayBeCopy(of other: FileWithTraits) -> Bool {
+      traits.name == other.traits.name
+        || !traits.identities.isDisjoint(with: other.traits.identities)
+    }
+
+    var placeOfVersion: Range<Int> { traits.version?.range ?? traits.nameRange }
 
     /// Returns true if each cluster has an address that the other one lacks.
     ///
@@ -99,14 +111,44 @@ package enum CrossFileRules {
   private static func findingIfCopiesDiffer(_ copy: FileWithTraits, _ original: FileWithTraits)
     -> CrossFileFinding?
   {
-    guard let version = copy.traits.version, let known = original.traits.version else { return nil }
-    let claimToBeEqual = version.value == known.value && version.value > 0
-    guard claimToBeEqual, copy.traits.contents != original.traits.contents else { return nil }
+    let version = copy.traits.version?.value ?? 0
+    guard version == original.traits.version?.value ?? 0,
+      copy.traits.contents != original.traits.contents
+    else { return nil }
+    guard version > 0 else {
+      let isNew = [copy, original].contains { $0.traits.base == .missing }
+      return isNew ? findingAboutChange(of: copy, from: original, "one of them is new") : nil
+    }
     return finding(
-      "copies-differ", copy, at: version.range,
-      "another file of this cluster also has config_version \(version.value), but different "
-        + "contents",
-      original, at: known.range)
+      "copies-differ", copy, at: copy.placeOfVersion,
+      "another file of this cluster also has config_version \(version), but different contents",
+      original, at: original.placeOfVersion)
+  }
+
+  /// Returns findings about the files that were equal before a change, and are not any longer.
+  private static func findingsAboutDivergedCopies(_ files: [FileWithTraits]) -> [CrossFileFinding] {
+    let formerCopies = Dictionary(grouping: files, by: \.traits.base)
+    return formerCopies.flatMap { base, copies -> [CrossFileFinding] in
+      guard case .contents(let former) = base, let first = copies.first else { return [] }
+      // The findings are shown in the files that have changed.
+      let original = copies.first { $0.traits.contents == former } ?? first
+      return copies.filter { $0.traits.contents != original.traits.contents }
+        .filter { $0.mayBeCopy(of: original) }
+        .map { findingAboutChange(of: $0, from: original, "they were equal before the change") }
+    }
+  }
+
+  private static func findingAboutChange(
+    of copy: FileWithTraits, from original: FileWithTraits, _ reason: String
+  ) -> CrossFileFinding {
+    let message =
+      "this file differs from another copy for the same cluster, and \(reason); give all hosts "
+      + "the same settings"
+    return CrossFileFinding(
+      file: copy.file,
+      diagnostic: Diagnostic("copies-differ", .error, at: copy.placeOfVersion, message),
+      otherFile: original.file,
+      otherPlace: Diagnostic.Note(at: original.placeOfVersion, "the other copy"))
   }
 
   /// Returns findings about clusters with an address of an earlier cluster, one for each pair.

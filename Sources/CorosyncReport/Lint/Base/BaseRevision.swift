@@ -12,6 +12,13 @@ final class BaseRevision: Sendable {
 
   init(_ name: String) { self.name = name }
 
+  /// True if the revision is the checked-out commit in every repository that was read.
+  var isCheckedOut: Bool {
+    revisions.withLock { known in
+      !known.isEmpty && known.values.allSatisfy { (try? $0.get())?.isCheckedOut == true }
+    }
+  }
+
   /// Reads the former contents of the files that are linted next, with one run of git.
   func load(_ files: ArraySlice<String>) {
     var paths: [GitRepository: [FilePath]] = [:]

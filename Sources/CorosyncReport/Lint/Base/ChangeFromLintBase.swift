@@ -5,12 +5,15 @@ struct ChangeFromLintBase {
   private let name: String
   private let subject: HazardSubject
 
-  private var old: Configuration { subject.old }
+  var old: Configuration { subject.old }
   private var new: Configuration { subject.new }
 
   /// The content whose `config_version` the new content must exceed: the former content, or that in
   /// the branch into which the change goes, if its version is higher.
   let versionBase: Configuration
+
+  /// False if a mistake in the former content, or its repair, would look like a change of the nodes.
+  private let hadClearNodes: Bool
 
   /// Nil if the source has no former content, or if only the layout or comments have changed.
   init?(_ source: LintSource, as new: Configuration, _ options: RuleOptions) {
@@ -19,6 +22,7 @@ struct ChangeFromLintBase {
     let old = read(base)
     if let lines = old.document.effectiveLines, lines == new.document.effectiveLines { return nil }
     name = source.name
+    hadClearNodes = Self.hasClearNodes(old)
     subject = HazardSubject(from: old, to: new, options: options)
     // If two changes raise the version to the same number, git merges them without a conflict. So
     // the version in the target branch counts too.
@@ -46,12 +50,33 @@ struct ChangeFromLintBase {
     return scanner.hasEffectiveTag
   }
 
-  /// The note about a former content that nothing can be compared with; nil for any other.
-  var noteOnUnreadableBase: TemplateCheck.UncheckedPart? {
-    if old.document.isPlainConfiguration || wasTemplate { return nil }
+  /// The note about a change that is neither checked nor a finding; nil for any other.
+  var noteOnUncheckedChange: TemplateCheck.UncheckedPart? {
+    let reason: String
+    if !old.document.isPlainConfiguration {
+      if wasTemplate { return nil }
+      reason = "the base version is not a plain corosync.conf"
+    } else if !hadClearNodes, isOnlyRepair {
+      reason = "it only repairs a broken file; \(adviceToCheck)"
+    } else {
+      return nil
+    }
     return TemplateCheck.UncheckedPart(
-      line: 1,
-      message: "the change was not checked, because the base version is not a plain corosync.conf")
+      line: 1, message: "the change was not checked, because \(reason)")
+  }
+
+  private var adviceToCheck: String {
+    "check it on a node: \(command: "corosync-edit apply \(path: name) --dry-run")"
+  }
+
+  /// True if the change takes no more lines than it corrects errors, so that it does nothing else.
+  private var isOnlyRepair: Bool {
+    func errorCount(of file: Configuration) -> Int {
+      RuleSet.standard.check(file).count { $0.severity == .error }
+    }
+    let difference = LineDifference(from: old.document.settingsText, to: new.document.settingsText)
+    return Self.hasClearNodes(new)
+      && difference.changedLineCount <= errorCount(of: old) - errorCount(of: new)
   }
 
   /// Like ``findings(besides:)``, for a file that is or was a template.
@@ -62,7 +87,7 @@ struct ChangeFromLintBase {
   /// Drops the findings that a comment in the new file suppresses.
   ///
   /// A comment only accepts the change that adds it, and only with a reason. A finding at any other
-  /// such comment stays, and gets a note.
+  /// such comment stays. A note says how to accept each finding that stays.
   private func withoutAccepted(_ found: [Diagnostic]) -> [Diagnostic] {
     if found.isEmpty { return [] }
     var addedComments = SuppressionList(new.document, addedSince: old.document)
@@ -70,24 +95,26 @@ struct ChangeFromLintBase {
     return found.compactMap { finding in
       if addedComments.suppress(finding, in: new.document) { return nil }
       let hasOtherComment = allComments.suppress(finding, in: new.document)
-      guard hasOtherComment else { return finding }
+      guard hasOtherComment else {
+        return finding.adding(
+          note: "to accept this change, add above this line: "
+            + "# corosync-edit: ignore \(finding.rule) REASON")
+      }
       // Not to raise `config_version` is a lasting choice, so here an older comment counts too.
       if finding.rule == "config-version-not-raised" { return nil }
-      let note =
-        "the comment above this line has no reason, or the reason of an earlier change; give a new "
-        + "reason"
-      return Diagnostic(
-        finding.rule, finding.severity, at: finding.range, finding.message,
-        notes: [Diagnostic.Note(at: finding.range, note)] + finding.notes)
+      return finding.adding(
+        note: "the comment above this line has no reason, or the reason of an earlier change; give "
+          + "a new reason")
     }
   }
 
   private func allFindings(besides faults: [Diagnostic]) -> [Diagnostic] {
     guard old.document.isPlainConfiguration else { return [] }
-    guard Self.hasClearNodes(old) else {
+    guard hadClearNodes else {
+      if isOnlyRepair { return [] }
       let message =
         "the change can't be checked, because the previous file has invalid syntax, nodeids or "
-        + "addresses; check it on a node: \(command: "corosync-edit apply \(path: name) --dry-run")"
+        + "addresses; \(adviceToCheck)"
       return [Diagnostic("change-not-judged", .warning, at: new.place(ofSection: "totem"), message)]
     }
     // The mistakes of the new file have findings of their own.
@@ -101,17 +128,21 @@ struct ChangeFromLintBase {
     "sections-grown-together", "node-list-missing",
   ])
 
-  /// Returns false for a file whose mistake, or its repair, would look like a change of the nodes.
   private static func hasClearNodes(_ file: Configuration) -> Bool {
     file.document.isWellFormed && file.document.isPlainConfiguration
       && !rulesAboutNodes.check(file).contains { $0.severity == .error }
   }
-
 }
 
 extension Document {
   /// False for a template, for a file of another program, and for one with other text in it.
   fileprivate var isPlainConfiguration: Bool { objection(to: .rewrite) == nil }
+
+  /// The text without comments, indentation and `config_version`, even if it is not well-formed.
+  fileprivate var settingsText: [UInt8] {
+    lines.filter { $0.kind != .comment && $0.kind != .blank && text($0.name) != "config_version" }
+      .flatMap { self[$0.content].trimmed + [.lineFeed] }
+  }
 
   /// The lines that a program reads, in the standard layout; nil if the file can't be formatted.
   ///

@@ -17,8 +17,8 @@ extension [Diagnostic] {
     let refusedKeys = Set(harmful.compactMap(line).filter { document.lines[$0].kind == .pair })
     let findings: [Diagnostic] = compactMap { finding in
       guard finding.severity == .warning, let line = line(of: finding) else { return finding }
-      if mistakes[line]?.contains(where: { $0.rule == finding.rule }) == true {
-        return finding.asError
+      if let refusal = mistakes[line]?.first(where: { $0.rule == finding.rule }) {
+        return refusal.notes.reduce(finding.asError) { $0.adding(note: $1.message) }
       }
       return refusedKeys.contains(line) ? nil : finding
     }

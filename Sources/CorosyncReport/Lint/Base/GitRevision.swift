@@ -20,6 +20,9 @@ final class GitRevision: Sendable {
   /// The ids of the symbolic links at the start of the change, by their paths.
   private let links: [String: String]
 
+  /// True if the change starts at the commit at which it ends.
+  let isCheckedOut: Bool
+
   /// The files of the commit that the working tree lacks; nil until they are first needed.
   private let removed = Mutex<Result<RemovedFiles, InputError>?>(nil)
 
@@ -33,6 +36,7 @@ final class GitRevision: Sendable {
       files = [:]
       targetFiles = [:]
       links = [:]
+      isCheckedOut = false
       return
     }
     // In `A...B`, A is the branch into which the change goes, and B the end of the change.
@@ -47,6 +51,7 @@ final class GitRevision: Sendable {
       }
     }
     let start = range.hasTwoDots ? target : try Self.mergeBase(target, end, in: repository)
+    isCheckedOut = start == end
     (files, links) = try repository.tree(of: start)
     targetFiles = start == target ? [:] : try repository.tree(of: target).files
   }

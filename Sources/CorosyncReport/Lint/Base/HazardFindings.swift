@@ -2,20 +2,21 @@ import CorosyncConf
 
 /// The hazards of a reload, as findings about the new file.
 ///
-/// Only the two files are known. So all nodes of the old file count as members, and no other does.
+/// A finding is an error if its hazard ``Hazard/isRefused``, and a warning otherwise.
 struct HazardFindings {
   let subject: HazardSubject
 
   /// The name of the new file in the advised commands.
   let file: String
 
-  private var old: Configuration { subject.old }
   private var new: Configuration { subject.new }
 
   /// `faults` are the findings about the new file; a wrong value gets no second one.
   func findings(besides faults: [Diagnostic]) -> [Diagnostic] {
     let wrongValues = Set(faults.filter { $0.severity == .error }.map(\.range))
-    let hazards = allHazards.filter { hazard in
+    let all = HazardsOfFiles(subject: subject, file: file)
+      .completing(HazardRuleSet.standard.hazards(of: subject))
+    let hazards = all.filter { hazard in
       if let range = hazard.range, wrongValues.contains(range) { return false }
       // Most notices only add to the plan of a change.
       return hazard.kind != .notice || LintHazardDescription[hazard.id] != nil
@@ -35,20 +36,6 @@ struct HazardFindings {
     return findings + moves.values.flatMap { finding(about: $0, advice) }
   }
 
-  /// The hazards of the standard rules, and those that only `lint` reports.
-  private var allHazards: [Hazard] {
-    var hazards = HazardRuleSet.standard.hazards(of: subject)
-    // One reload of all nodes would be the wrong advice beside these hazards.
-    if hazards.contains(where: { Hazard.ID.ofHashWithoutCipher.contains($0.id) }) {
-      hazards.removeAll { $0.remedy == .simultaneousReload }
-    }
-    hazards += renamedAndRenumbered(besides: hazards)
-    hazards += renamed(besides: hazards)
-    hazards += needingFullStop(besides: hazards)
-    if !hazards.contains(where: { $0.id == .neverQuorate }) { hazards += lossOfQuorum }
-    return hazards
-  }
-
   /// Returns one finding about the first hazard, with notes about the others.
   ///
   /// So a single comment in the file can suppress all of them.
@@ -61,111 +48,13 @@ struct HazardFindings {
       first.range ?? new.place(ofSection: LintHazardDescription[first.id]?.section ?? "totem")
     return [
       Diagnostic(
-        first.id, severity(of: first.id), at: place,
+        first.id, first.isRefused ? .error : .warning, at: place,
         "\(first.message); \(advice.text(for: first))", notes: notes)
     ]
-  }
-
-  private func severity(of id: Hazard.ID) -> Diagnostic.Severity {
-    let breaksPacemaker = id == .nodeRenamed && [.pcs, .crmsh].contains(subject.options.profile)
-    return breaksPacemaker ? .error : LintHazardDescription[id]?.severity ?? .error
   }
 
   /// The link of each address in the new file, by the range of the address.
   private var linksByAddress: [Range<Int>: LinkNumber] {
     Dictionary(keepingFirst: new.nodes.flatMap { $0.addresses.map { ($0.value.range, $0.key) } })
-  }
-
-  /// Returns the hazards of nodes that keep their nodeid under another name.
-  private func renamed(besides known: [Hazard]) -> [Hazard] {
-    let placesWithHazard = Set(known.map(\.range))
-    let oldNodesByID = Dictionary(keepingFirst: old.nodes.map { ($0.id?.value, $0) })
-    return new.nodes.compactMap { node -> Hazard? in
-      guard let id = node.id, let name = node.name else { return nil }
-      guard let former = oldNodesByID[id.value]?.name, former.value != name.value else {
-        return nil
-      }
-      let hasHazardAlready =
-        placesWithHazard.contains(name.range) || placesWithHazard.contains(id.range)
-      if hasHazardAlready { return nil }
-      return Hazard(
-        .nodeRenamed, .accepted,
-        "node '\(redacted(former.value))' is renamed to '\(redacted(name.value))', but Pacemaker "
-          + "and Proxmox VE know a node by its name",
-        advice: "check the change on a node: "
-          + "\(command: "corosync-edit apply \(path: file) --dry-run")",
-        at: name.range)
-    }
-  }
-
-  /// Returns the hazards of nodes that get both another name and another nodeid at their address.
-  private func renamedAndRenumbered(besides known: [Hazard]) -> [Hazard] {
-    let placesWithHazard = Set(known.map(\.range))
-    let newIDs = Set(new.nodes.map(\.id?.value))
-    var removedNodesByAddress: [String: Node] = [:]
-    for node in old.nodes where !newIDs.contains(node.id?.value) {
-      for (_, address) in node.addresses { removedNodesByAddress[address.value] = node }
-    }
-    return new.nodes.compactMap { node -> Hazard? in
-      let formerOwners = node.addresses.compactMap { _, address in
-        removedNodesByAddress[address.value]
-      }
-      guard let id = node.id, let former = formerOwners.first else { return nil }
-      // A nodeid for which a standard rule has found a hazard gets no second one.
-      if placesWithHazard.contains(id.range) { return nil }
-      return Hazard(
-        .nodeIDChanged, .accepted,
-        "the address of \(former.quotedMention) gets a new name and nodeid \(id.value), "
-          + "but running daemons keep the old nodeid and lose the node",
-        advice: "keep the nodeid", at: id.range)
-    }
-  }
-
-  /// Returns the hazards of values that are only read at a start, and on which all nodes must agree.
-  private func needingFullStop(besides known: [Hazard]) -> [Hazard] {
-    if known.contains(where: { $0.remedy == .fullStop }) { return [] }
-    // corosync accepts only one `totem.version`, so a change of it is a mistake or the repair of
-    // one.
-    let changes = Restart.changesNeedingFullStop(in: subject).filter { $0.name != "totem.version" }
-    return changes.map { change in
-      Hazard(
-        .fullStopNeeded, .accepted,
-        "\(change.label) changes, but running daemons keep the old value, so a node that restarts "
-          + "may be unable to rejoin",
-        advice: "stop corosync on all nodes for the change",
-        at: new.projection[change.key]?.origin.range)
-    }
-  }
-
-  /// The hazard that the old nodes have too few votes after the reload; empty if they have enough.
-  private var lossOfQuorum: [Hazard] {
-    let hadQuorum = QuorumCluster(loading: old, over: old, seen: nil).hasQuorum
-    guard hadQuorum else { return [] }
-    // A node that only gets another nodeid has a finding of its own.
-    let hasSameNodes =
-      new.nodes.count == old.nodes.count
-      && Set(new.nodes.map(\.label)) == Set(old.nodes.map(\.label))
-    if hasSameNodes { return [] }
-    // The old nodes that remain form one partition; there is no verdict if none remains.
-    guard let verdict = QuorumCluster(loading: new, over: old, seen: nil).verdicts.first else {
-      let advice = "replace one node at a time, with \"corosync-edit node add\" and \"node remove\""
-      return [
-        Hazard(
-          .quorumLost, .accepted,
-          "the change replaces every running node", advice: advice)
-      ]
-    }
-    if verdict.isQuorate { return [] }
-    let needed = verdict.waitsForAll ? verdict.expectedVotes : verdict.quorum
-    let oldIDs = Set(old.nodes.map(\.id?.value))
-    let firstAddedNode = new.nodes.first { !oldIDs.contains($0.id?.value) }
-    return [
-      Hazard(
-        .quorumLost, .accepted,
-        "the cluster loses quorum: the running nodes have \(counted(verdict.votes, "vote")), and "
-          + "\(needed) are needed after the change",
-        advice: "change fewer votes at a time",
-        at: firstAddedNode?.id?.range)
-    ]
   }
 }

@@ -61,6 +61,7 @@ enum LintBase: Sendable {
     var completed = LintSource(
       name: source.name, identity: source.identity, bytes: source.bytes, base: former?.base)
     completed.target = former?.target
+    completed.isNew = former == nil
     return completed
   }
 

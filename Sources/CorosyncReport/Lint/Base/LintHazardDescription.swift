@@ -10,7 +10,7 @@ package struct LintHazardDescription: Sendable {
   /// The section at which a finding is shown if its cause is a line that was removed.
   let section: String
 
-  /// A warning if `apply` makes the change safely without any option.
+  /// The usual severity; a warning if `apply` makes the change safely without any option.
   private(set) var severity = Diagnostic.Severity.error
 
   /// The description of a finding that only `lint` has; nil for the checks of a change.

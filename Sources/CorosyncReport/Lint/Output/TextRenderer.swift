@@ -16,12 +16,15 @@ public struct TextRenderer: Sendable {
     let message = printable(finding.message, asOneLine: true)
     let head = "\(place(finding.file, finding.span)): \(severity): \(message) [\(finding.rule)]"
     return [head] + excerpt(finding.excerpt, line: finding.span.start.line, color)
-      + finding.notes.flatMap { lines($0) } + finding.fixes.map { line($0, of: finding.rule) }
+      + finding.notes.flatMap { lines($0, of: finding) }
+      + finding.fixes.map { line($0, of: finding.rule) }
   }
 
-  private func lines(_ note: LintFinding.Note) -> [String] {
+  private func lines(_ note: LintFinding.Note, of finding: LintFinding) -> [String] {
     let message = printable(note.message, asOneLine: true)
-    return ["\(place(note.file, note.span)): \(paint("note", .note)): \(message)"]
+    let label = paint("note", .note)
+    if note.file == finding.file, note.span == finding.span { return ["  \(label): \(message)"] }
+    return ["\(place(note.file, note.span)): \(label): \(message)"]
       + excerpt(note.excerpt, line: note.span.start.line, .note)
   }
 

@@ -17,6 +17,9 @@ public struct LintResult: Sendable, Encodable {
   /// The number of checked files that the base does not have; 0 if no base was given.
   package internal(set) var uncomparedCount = 0
 
+  /// True if the base is the checked-out commit, and no file differs from it.
+  package internal(set) var isComparedWithItself = false
+
   /// The repairs of each file, if repairs were requested.
   package internal(set) var repairs: [FileRepairResult] = []
 

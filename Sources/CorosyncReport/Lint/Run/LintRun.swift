@@ -80,6 +80,10 @@ package struct LintRun: Sendable {
     if base != nil {
       result.uncomparedCount = result.files.count { $0.failure == nil && !$0.hasBase }
     }
+    if case .revision(let revision) = base {
+      result.isComparedWithItself =
+        revision.isCheckedOut && !result.files.contains(where: \.isChanged)
+    }
     result.warnings = search.patternWarnings + result.repairs.flatMap(\.warnings)
     completeAcrossFiles(&result.files)
     let onlyShowsRepairs = repair?.isWritten == false

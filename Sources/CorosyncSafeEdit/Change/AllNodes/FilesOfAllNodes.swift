@@ -102,8 +102,9 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     try checkOnEachNode(edit)
     let links = try LinkPreflight(of: edit, context)?.run(on: .members(group))
     return NodeChecks(
-      nodes: nodes, warnings: links?.warnings ?? [], notes: notesOnGuardsAtBoot,
-      risks: links?.risks ?? [], newLinks: links?.links ?? [])
+      nodes: nodes, warnings: links?.warnings ?? [],
+      notes: (links?.notes ?? []) + notesOnGuardsAtBoot, risks: links?.risks ?? [],
+      newLinks: links?.links ?? [])
   }
 
   /// A note for each reason why nodes would start no guard after a reboot.

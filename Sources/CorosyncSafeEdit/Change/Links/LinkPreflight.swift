@@ -11,6 +11,7 @@ struct LinkPreflight: UsesEditContext {
 
     /// The objections of the ``LinkRisks``, on which the caller decides.
     var risks: [Objection] = []
+    var notes: [String] = []
   }
 
   private typealias Endpoints = [NodeID: [LinkEndpoint]]
@@ -84,24 +85,26 @@ struct LinkPreflight: UsesEditContext {
   /// Runs the checks; throws if one refuses the change.
   func run(on nodes: ProbingNodes) throws(SafeEditError) -> Findings {
     let endpoints = try nodes.endpoints(at: finalAddresses)
-    var findings = try test(on: nodes, endpoints)
-    findings.risks = try risks(on: nodes, endpoints)
-    return findings
+    return try addingRisks(to: test(on: nodes, endpoints), on: nodes, endpoints)
   }
 
-  /// Returns only the ``Findings/risks``, which need no packets.
-  func risks(on nodes: ProbingNodes) throws(SafeEditError) -> [Objection] {
-    try risks(on: nodes, nodes.endpoints(at: finalAddresses))
+  /// Returns only the risks and notes of ``LinkRisks``, which need no packets.
+  func risks(on nodes: ProbingNodes) throws(SafeEditError) -> Findings {
+    try addingRisks(to: Findings(), on: nodes, nodes.endpoints(at: finalAddresses))
   }
 
   private var finalAddresses: AddressTable? { links?.finalAddresses ?? remainingAddresses }
 
-  private func risks(on nodes: ProbingNodes, _ endpoints: Endpoints) throws(SafeEditError)
-    -> [Objection]
+  private func addingRisks(to findings: Findings, on nodes: ProbingNodes, _ endpoints: Endpoints)
+    throws(SafeEditError) -> Findings
   {
-    try LinkRisks(file: file, endpoints: endpoints).objections(comparedTo: live) {
+    let risks = LinkRisks(file: file, endpoints: endpoints)
+    var findings = findings
+    findings.notes = risks.notes(comparedTo: live)
+    findings.risks = try risks.objections(comparedTo: live) {
       () throws(SafeEditError) in try nodes.endpoints(at: addressesInUse)
     }
+    return findings
   }
 
   private func test(on nodes: ProbingNodes, _ endpoints: Endpoints) throws(SafeEditError)

@@ -36,11 +36,6 @@ extension ReadsLocalNode {
     return try pendingRestart(of: file, in: map)
   }
 
-  /// Returns the file with the values that this node's daemon uses; nil if none is known to differ.
-  func fileWithValuesInUse() -> Configuration? {
-    (try? pendingRestart())?.formerFile.map { configuration(Array($0)) }
-  }
-
   /// Like ``pendingRestart()``, but nil only if the journal shows that no restart is needed.
   func possiblyPendingRestart() throws(SafeEditError) -> PendingRestart? {
     guard cluster != nil else { return nil }
@@ -140,6 +135,11 @@ extension ReadsLocalNode {
   /// True if a record says with which content the daemon has started.
   func knowsContentAtStart() throws(StoreError) -> Bool {
     contentAtStart(before: try entriesSinceStart()) != nil
+  }
+
+  /// Returns the file with which the daemon has started; nil unless a record has it.
+  func fileAtStart() -> Configuration? {
+    contentAtStart(before: (try? entriesSinceStart()) ?? []).map(configuration)
   }
 
   /// Returns the content from before the first reload that is on record; nil if there is none.

@@ -145,17 +145,18 @@ struct ReloadWithoutChange: UsesEditContext {
     warnings += QuorumDip.warnings(through: [loaded, configuration], in: before)
     warnings += try checkMachines(
       for: edit, loading: configuration, over: loaded, from: before.localNode)
-    edit.checks = NodeChecks(warnings: warnings, risks: try risksOfLinks(in: edit))
+    let links = try risksOfLinks(in: edit)
+    edit.checks = NodeChecks(warnings: warnings, notes: links.notes, risks: links.risks)
     edit.pendingKeys = context.restartForecast.keys(after: edit)
     let isNew = runningFile?.isNew(configuration) == true
     return Checked(edit: edit, replaced: isNew ? runningFile?.configuration : nil)
   }
 
-  /// Returns the objections of ``LinkRisks``, for which all members are asked if they can be.
-  private func risksOfLinks(in edit: PreparedEdit) throws(SafeEditError) -> [Objection] {
+  /// Returns the findings of ``LinkRisks``, for which all members are asked if they can be.
+  private func risksOfLinks(in edit: PreparedEdit) throws(SafeEditError) -> LinkPreflight.Findings {
     guard let links = LinkPreflight(of: edit, context), let state = edit.state,
       let machine = localNode.setup.machine
-    else { return [] }
+    else { return LinkPreflight.Findings() }
     let group = try context.members.connect(in: state)?.group
     return try links.risks(on: group.map { .members($0) } ?? .thisNode(state.localNode, machine))
   }

@@ -36,7 +36,9 @@ extension PendingRestart {
   /// `current` is what waits for it now; nil for nothing.
   static func keys(after edit: PreparedEdit, ofDaemonWith current: PendingRestart?) -> [String] {
     var changed = Set(edit.plan.keys(where: \.isRestart))
-    if edit.plan.leavesTrackedVotes { changed.insert(QuorumSettings.expectedVotesKey) }
+    if edit.plan.restart?.lowersTrackedVotes == true {
+      changed.insert(QuorumSettings.expectedVotesKey)
+    }
     guard let current else { return changed.sorted() }
     let restored = current.keys.filter { current.usesValue(of: $0, in: edit.candidate) }
     return changed.union(current.keys).subtracting(restored).sorted()

@@ -42,6 +42,7 @@ struct OneFile: FilesToChange, UsesEditContext {
     {
       checks.newLinks = findings.links
       checks.risks = findings.risks
+      checks.notes = findings.notes
       checks.warnings += findings.warnings
     }
     // The last check is for a new change of the file of a stopped corosync, and not for a copy of

@@ -23,7 +23,7 @@ extension ChangePlan {
     let remaining = hazards.filter { $0.kind == .accepted && $0.remedy == nil }
     let isRenumbered = hazards.contains { $0.id == .nodeIDChanged }
     return CopyVerdict(
-      needsRestart: plan.isRefused || isRenumbered || remaining.count < hazards.count,
+      needsRestart: plan.isReloadRefused || isRenumbered || remaining.count < hazards.count,
       objections: remaining.map { Objection($0) })
   }
 }

@@ -68,6 +68,7 @@ struct ObservedMembers: UsesEditContext {
       let check = try reloader.check()?.edit
       plan.edit.pendingKeys = check?.pendingKeys
       plan.checks.risks = check?.checks.risks ?? []
+      plan.checks.notes += check?.checks.notes ?? []
       return plan.warning(check?.checks.warnings ?? [])
     }
 

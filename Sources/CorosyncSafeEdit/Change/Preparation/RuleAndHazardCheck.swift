@@ -43,10 +43,10 @@ struct RuleAndHazardCheck: ReadsLocalNode {
       options: ruleOptions)
     subject.disputedNodes = disputedNodes
     subject.setsKeysByPath = setsKeysByPath
-    if hostOfDaemon != nil, subject.changesVoting { subject.started = fileWithValuesInUse() }
+    if hostOfDaemon != nil, subject.changesVoting { subject.started = fileAtStart() }
     subject.runningDeviceTimeout = hostOfDaemon?.runningDeviceTimeout(for: subject)
     subject.changesOnlySharedFile = store.backend.distributes && !members.changesAllNodes(state)
-    let plan = Plan(subject, rules: hazardRules)
+    let plan = plan(of: subject)
     let needsQuorum = isWritten && store.backend.distributes
     let preflight = failedChecks(
       of: subject.cluster, from: live, to: candidate, needsQuorum: needsQuorum)
@@ -65,6 +65,15 @@ struct RuleAndHazardCheck: ReadsLocalNode {
       addedLine: addedLine, newFindings: new,
       oldFindings: old, plan: plan, preflight: preflight, state: state, objections: objections,
       stoppedNodes: perChange.checks.stoppedNodes)
+  }
+
+  /// Returns the plan of a change, which may only take back settings that the device has never read.
+  private func plan(of subject: HazardSubject) -> Plan {
+    let plan = Plan(subject, rules: hazardRules)
+    guard plan.hazards.contains(where: { $0.id == .deviceSettingPending }),
+      let device = hostOfDaemon?.deviceStatus(), subject.new.keysDiffering(from: device).isEmpty
+    else { return plan }
+    return Plan(subject, rules: hazardRules.without([.deviceSettingPending]))
   }
 
   /// Returns the checks that the running cluster fails, even overridden ones; empty without one.
@@ -213,8 +222,7 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     switch hazard.kind {
     case .refusedByReload: true
     // A reload would accept the change. This hazard is harmless if all nodes reload at once.
-    case .accepted where hazard.remedy == .simultaneousReload && members.changesAllNodes(state):
-      false
+    case .accepted where !hazard.isRefused && members.changesAllNodes(state): false
     case .accepted: !perChange.forced.contains(CheckName(hazard.id))
     case .notice: false
     }

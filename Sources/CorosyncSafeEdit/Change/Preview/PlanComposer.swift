@@ -171,7 +171,7 @@ package struct PlanComposer: Sendable {
     var clauses: [String: String] = [:]
     clauses[SystemService.corosync.name] = clause(
       for: pending.corosync,
-      needsAllStopped: edit.plan.restart?.manner == .allStopped || edit.plan.leavesTrackedVotes)
+      needsAllStopped: edit.plan.restart?.manner == .allStopped)
     clauses[SystemService.device.name] = clause(for: pending.device)
     return clauses
   }
@@ -181,9 +181,7 @@ package struct PlanComposer: Sendable {
     guard let restart = edit.plan.restart, !edit.isForNextStart else { return [] }
     var task = "restart corosync on one node at a time"
     if restart.manner == .allStopped {
-      task =
-        "stop corosync on all nodes, then start it: nodes with the old and the new value are "
-        + "incompatible"
+      task = restart.taskOfFullStop
     } else if !restart.losingQuorum.isEmpty {
       let anyLoser = list(restart.losingQuorum.map { escaped($0.label) }, "or")
       task += "; quorum is lost while \(anyLoser) restarts"

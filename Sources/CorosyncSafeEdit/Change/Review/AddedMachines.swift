@@ -68,8 +68,9 @@ struct AddedMachines {
 
   private func probe(_ node: Node) -> [PathProbe.Result] {
     guard let state = change.state, let machine = change.machineOfCluster else { return [] }
+    let own = state.addressesInUse(of: change.old, change.localNode.host?.resolver)[state.localNode]
     let paths = node.addresses.keys.sorted().compactMap { link -> PathProbe.Ends? in
-      guard let local = state.address(of: state.localNode, on: link),
+      guard let local = own?[link],
         let remote = node.addresses[link].flatMap({ change.address(of: $0.value) })
       else { return nil }
       return PathProbe.Ends(local: "\(local)", remote: "\(remote)")

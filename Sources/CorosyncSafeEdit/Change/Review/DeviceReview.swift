@@ -20,7 +20,9 @@ struct DeviceReview {
       let canRestart = change.isLoaded && change.reach != nil
       if !canRestart { review.shown.afterwards = tasksToRestart }
     case (let old?, nil):
-      if !change.work.stopsDevice { review.shown.afterwards = tasksToStop(old) }
+      if change.work.stopsDevice { break }
+      review.shown.daemons = exitOfDevice
+      review.shown.afterwards = tasksToStop(old)
     }
     return review
   }
@@ -253,6 +255,14 @@ extension DeviceReview {
     }
     let isReloadEnough = keys.allSatisfy { $0 == "votes" || $0.hasPrefix("heuristics.") }
     return isReloadEnough ? [] : onEveryNode(["one at a time: systemctl restart corosync-qdevice"])
+  }
+
+  /// corosync-qdevice exits by itself once corosync has loaded a file without a device.
+  private var exitOfDevice: [DaemonEffect] {
+    guard change.isLoaded, let state = change.state, state.quorum?.device != .missing else {
+      return []
+    }
+    return SystemService.device.effects(.stop, on: change.old.labels(of: state.joinedIDs))
   }
 
   private func tasksToStop(_ device: QuorumDevice) -> [ShownPlan.Tasks] {

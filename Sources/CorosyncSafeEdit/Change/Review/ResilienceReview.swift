@@ -27,18 +27,25 @@ struct ResilienceReview {
     for node in unready { after.nodes[node]?.isThere = false }
     let weaknesses = after.weaknesses(addedSince: before)
 
-    let ofQuorum = NoNodeCanFailHazard.hazard(of: subject, without: unready)
-      .flatMap { $0.kind == .accepted ? Objection($0) : nil }
+    let newLinks = LinkRisks(file: change.new, endpoints: added.endpoints)
     let objections =
       [
-        ofQuorum ?? objection(toCutBetween: before, after),
+        objection(toAbsenceOf: unready) ?? objection(toCutBetween: before, after, newLinks),
         objection(toSplitIn: weaknesses, pacemaker),
         objection(toRecoveryIn: weaknesses, after),
-      ].compactMap(\.self) + objectionsToNewLinks
+      ].compactMap(\.self) + newLinks.objections(comparedTo: change.old, endpointsOfMembers)
     var review = ChangeReview(
       objections: objections.filter { !change.hazardIDs.contains(RuleID(rawValue: $0.id)) })
-    review.shown.notes = notes(on: pacemaker)
+    review.shown.notes = notes(on: pacemaker) + newLinks.notes(comparedTo: change.old)
     return review
+  }
+
+  /// Returns the objection if the votes of missing machines leave the cluster no spare vote.
+  private func objection(toAbsenceOf unready: Set<NodeID>) -> Objection? {
+    // With all machines, this is a hazard of the plan.
+    if unready.isEmpty { return nil }
+    let hazard = NoNodeCanFailHazard.hazard(of: change.subject, without: unready)
+    return hazard.flatMap { $0.isRefused ? Objection($0) : nil }
   }
 
   private func objection(toSplitIn weaknesses: [Resilience.Weakness], _ pacemaker: PacemakerFacts?)
@@ -70,8 +77,9 @@ struct ResilienceReview {
   }
 
   /// Returns the objection if a node that is cut off could go on alone, and no side can afterwards.
-  private func objection(toCutBetween before: ClusterOutlook, _ after: ClusterOutlook) -> Objection?
-  {
+  private func objection(
+    toCutBetween before: ClusterOutlook, _ after: ClusterOutlook, _ newLinks: LinkRisks
+  ) -> Objection? {
     func cut(from before: ClusterOutlook, to after: ClusterOutlook) -> Resilience.Event? {
       after.weaknesses(addedSince: before).first { $0.loss == .quorum && $0.event.isOfCable }?.event
     }
@@ -81,7 +89,7 @@ struct ResilienceReview {
     guard keepsLinks, cut(from: before.withOneCableEach, to: after.withOneCableEach) != nil
     else { return nil }
     let endpoints = endpointsOfMembers()
-    let ofAllNodes = endpoints.merging(added.endpoints) { own, _ in own }
+    let ofAllNodes = endpoints.merging(newLinks.endpoints) { own, _ in own }
     guard
       case .cableFails(let node, let nic?) = cut(
         from: before.knowing(endpoints, of: change.old),
@@ -93,11 +101,6 @@ struct ResilienceReview {
         + "quorum",
       advice: "give every node one vote in the same change, with \"corosync-edit edit\", or first "
         + "add a link on another NIC")
-  }
-
-  private var objectionsToNewLinks: [Objection] {
-    LinkRisks(file: change.new, endpoints: added.endpoints)
-      .objections(comparedTo: change.old, endpointsOfMembers)
   }
 
   /// Returns the ends of the running links on the members that can be asked.

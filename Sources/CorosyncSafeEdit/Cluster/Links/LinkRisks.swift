@@ -26,6 +26,29 @@ struct LinkRisks {
       .compactMap { objection(to: $0.event) }
   }
 
+  /// Returns one note if nodes come to depend on addresses of which nobody knows if they last.
+  func notes(comparedTo former: Configuration?) -> [String] {
+    let doubts = file.nodes.compactMap { node in
+      doubt(about: node, comparedTo: former).map { (name: escaped(node.label), reason: $0) }
+    }
+    if doubts.isEmpty { return [] }
+    let clauses = doubts.map(\.reason).uniqued().map { reason in
+      "on \(list(doubts.filter { $0.reason == reason }.map(\.name))): \(reason)"
+    }
+    return ["could not tell whether any link lasts a reboot \(clauses.joined(separator: "; "))"]
+  }
+
+  /// Returns the reason why it is unknown if a node has a link after a reboot.
+  ///
+  /// Nil for a node that keeps all of its addresses, since it is no worse off than before.
+  private func doubt(about node: Node, comparedTo former: Configuration?) -> String? {
+    guard let id = node.id?.value, let own = endpoints[id] else { return nil }
+    let formerAddresses = former?.node(id)?.addresses.texts
+    if formerAddresses?.allSatisfy(node.addresses.texts.contains) == true { return nil }
+    let hasLastingLink = own.contains { $0.doubt == nil && ClusterOutlook.Link($0).lasts != false }
+    return hasLastingLink ? nil : own.lazy.compactMap(\.doubt).first
+  }
+
   private func name(of node: NodeID) -> String { file.node(node)?.label ?? "\(node)" }
 
   private func objection(to event: Resilience.Event) -> Objection? {

@@ -13,6 +13,9 @@ struct RefusedEdit {
   /// The reason for the refusal, as one clause.
   let reason: String
 
+  /// The refusal itself; nil if only the checks of a running cluster could tell.
+  let objection: Objection?
+
   /// Returns nil unless a journal shows that another one of the candidates ran last.
   init?(
     _ edit: KnownContents.Content, among candidates: [KnownContents.Content],
@@ -31,8 +34,8 @@ struct RefusedEdit {
       .first { $0.kind == .accepted && ($0.concernsStart || $0.id == .valueBreaksCluster) }
     let split =
       holder.unfencedSplit(with: ran.file) == nil ? holder.unfencedSplit(with: edit.file) : nil
-    let reason = hazard?.message ?? split?.objection.message ?? Self.doubt(about: edit, over: ran)
-    guard let reason else { return nil }
+    objection = hazard.map { Objection($0) } ?? split?.objection
+    guard let reason = objection?.message ?? Self.doubt(about: edit, over: ran) else { return nil }
     self.edit = edit
     self.ran = ran
     self.reason = reason

@@ -143,6 +143,7 @@ struct RepairPlanner {
     plan.edits = unloadedEdits(besides: chosen.file)
     plan.warnings += warningsOfRebuiltFiles(besides: chosen.file)
     if target.working == nil { plan.objections += lossOfEncryption(with: chosen.file) }
+    if let refusal = chosen.refusal { plan.objections.append(refusal) }
     RepairRisks(survey: survey, target: target, goal: goal).assess(&plan)
     removeOverriddenObjections()
   }
@@ -291,15 +292,5 @@ struct RepairPlanner {
     if let holder { return holder }
     guard let shared = plan.sharedFile, shared.bytes == content.bytes else { return nil }
     return shared.writer
-  }
-}
-
-extension QuorumSettings {
-  /// True if these nodes have quorum without the others.
-  func canBeQuorate(_ ids: Set<NodeID>, withDevice: Bool, after history: History = .running) -> Bool
-  {
-    // The nodes that can reach the quorum device; nil stands for all nodes.
-    let seeingDevice: Set<NodeID>? = withDevice ? nil : []
-    return verdicts(of: [ids], device: seeingDevice, after: history).contains(where: \.isQuorate)
   }
 }

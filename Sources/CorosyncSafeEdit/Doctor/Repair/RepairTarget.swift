@@ -21,6 +21,9 @@ struct RepairTarget {
 
   var isChosenByUser = false
 
+  /// The objection to an edit that the user has chosen, and that a change would refuse.
+  var refusal: Objection?
+
   /// The daemon that speaks against the file as one of several choices; nil if none does.
   var conflict: NodeIDConflict?
 

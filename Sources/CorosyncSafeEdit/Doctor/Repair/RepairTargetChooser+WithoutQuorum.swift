@@ -38,9 +38,11 @@ extension RepairTargetChooser {
     let isContested = candidates.contains { other in
       other.file.version >= file.version && !other.file.runsLike(file)
     }
+    let edit = contents.ofFiles.first { $0.bytes == file.document.bytes }
+      .flatMap { RefusedEdit($0, among: candidates, contents, survey) }
     return RepairTarget(
       file: file, source: chosen.label, reason: "chosen with --from", isContested: isContested,
-      isChosenByUser: true)
+      isChosenByUser: true, refusal: edit?.objection)
   }
 
   /// Returns a question if the newest file gives a node another nodeid than other files do.

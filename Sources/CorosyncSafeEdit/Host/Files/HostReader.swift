@@ -17,9 +17,8 @@ package struct HostReader: Sendable {
   /// Returns the files in `uidgid.d` beside the configuration, parsed for a version.
   package var uidgidFiles: @Sendable (_ release: Release) -> [UidgidFile]
 
-  /// Returns the number of bytes that the daemon reads from a key file, or the reason why it can't
-  /// be read.
-  package var keyFile: @Sendable (_ path: String) -> HostFacts.KeyFile.Content
+  /// Returns what the daemon would find in a key file, and who may read that file.
+  package var keyFile: @Sendable (_ path: String) -> HostFacts.KeyFile
 
   /// Returns this machine's nodeid and addresses; nil if it is not a node of the running cluster.
   package var machine: @Sendable () -> HostFacts.Machine?
@@ -64,8 +63,7 @@ extension HostReader {
   ) -> HostFacts {
     let keyPath = configuration.keyPath { stateDirectory() }
     var facts = HostFacts(
-      keyFile: keyPath.map { HostFacts.KeyFile(path: $0, content: keyFile($0)) },
-      uidgidFaults: uidgidFaults(configuration), machine: machine())
+      keyFile: keyPath.map(keyFile), uidgidFaults: uidgidFaults(configuration), machine: machine())
     facts.knetPlugins = knetPlugins()
     facts.volatilePaths = configuration.pathsNeededAtStart.filter(isVolatile)
     return facts
@@ -112,7 +110,7 @@ extension HostReader {
     HostReader(
       users: .system, resolver: .system,
       uidgidFiles: { UidgidFolderReader(beside: file).files(for: $0) },
-      keyFile: { content(ofKeyFile: $0) },
+      keyFile: { facts(ofKeyFile: $0) },
       machine: { node().map(facts(ofNode:)) },
       daemonStart: { LocalDaemonProcess.find()?.startTime },
       deviceStatus: { try? QdeviceStatusReader.status() },
@@ -148,17 +146,19 @@ extension HostReader {
     return machine
   }
 
-  private static func content(ofKeyFile path: String) -> HostFacts.KeyFile.Content {
+  private static func facts(ofKeyFile path: String) -> HostFacts.KeyFile {
     // The daemon reads no more than this.
     var buffer = [UInt8](repeating: 0, count: 4096)
     do {
       let file = try FileDescriptor.open(
         FilePath(path), .readOnly, options: [.closeOnExec, .nonBlocking])
       return try file.closeAfter {
-        .bytes(try buffer.withUnsafeMutableBytes { try file.read(into: $0) })
+        let count = try buffer.withUnsafeMutableBytes { try file.read(into: $0) }
+        let permissions = try file.stat().permissions.rawValue
+        return HostFacts.KeyFile(path: path, content: .bytes(count), permissions: permissions)
       }
     } catch {
-      return .unreadable("\(error)")
+      return HostFacts.KeyFile(path: path, content: .unreadable("\(error)"))
     }
   }
 }

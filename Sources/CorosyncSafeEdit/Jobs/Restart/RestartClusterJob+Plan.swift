@@ -47,7 +47,6 @@ extension ClusterJob {
   static func restart(after edit: PreparedEdit) -> ClusterJob {
     let concernsRestart =
       edit.plan.needsFullStop || edit.plan.restart != nil || !edit.plan.deviceRestart.isEmpty
-      || edit.plan.leavesTrackedVotes
     guard concernsRestart else { return .restart(onlyIfNeeded: true) }
     return ClusterJob(subject: "restart") { context throws(StepFailure) in
       try RestartPlanner.connect(context).plan(after: edit)

@@ -152,6 +152,7 @@ struct RestartPlanner {
     let findings = try preflight.run(on: .members(group))
     edit.checks.newLinks = findings.links
     edit.checks.risks = findings.risks
+    edit.checks.notes += findings.notes
     return findings.warnings
   }
 
@@ -166,7 +167,7 @@ struct RestartPlanner {
     if pending.isEmpty, !edit.plan.needsFullStop { return try planForDevices(after: edit) }
     let stopsAll =
       edit.plan.needsFullStop || edit.plan.restart?.manner == .allStopped
-      || edit.plan.leavesTrackedVotes || current.contains(where: \.restart.needsAllStopped)
+      || current.contains(where: \.restart.needsAllStopped)
     let groups =
       stopsAll ? [context.members] : oneByOne(try machines(toRestartFor: pending), for: change)
     return try checkedPlan(groups, file: live, formerFile: nil, change: change)

@@ -41,6 +41,11 @@ struct LintReporter {
         console.note("\(escaped(report.file)):\(part.line): note: \(part.message)")
       }
     }
+    if result.isComparedWithItself {
+      console.note(
+        "note: the base is the checked-out commit, so no change was compared; after a push, give "
+          + "the commit before the push as the base")
+    }
     if isFix || isDiff { printRepairs(result.repairs, isDiff: isDiff) }
     console.note("\(isDiff ? "left: " : "")\(summary(result.files))\(limits(of: result))")
   }

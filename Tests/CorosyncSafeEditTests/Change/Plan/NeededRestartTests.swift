@@ -31,7 +31,8 @@ struct NeededRestartTests {
         .replacing("corosync_votequorum", with: "corosync_votequorum\n\(device)"))
     bench.options.forced = ["crypto-changed", "quorum-lost"]
     bench.options.host = HostReader(
-      users: .system, uidgidFiles: { _ in [] }, keyFile: { _ in .bytes(256) }, machine: { nil },
+      users: .system, uidgidFiles: { _ in [] }, keyFile: { .init(path: $0, content: .bytes(256)) },
+      machine: { nil },
       deviceStatus: { DeviceStatus(output: "Model: Net\nHB interval: 10000ms") })
   }
 

@@ -474,7 +474,8 @@ import Testing
   func theWayToQuorumIsForcedOnlyIfResourcesCouldStartTwice(manager: String?) throws {
     var bench = try TwinBench(onPmxcfs: true)
     bench.options.host = HostReader(
-      users: .system, uidgidFiles: { _ in [] }, keyFile: { _ in .bytes(256) }, machine: { nil },
+      users: .system, uidgidFiles: { _ in [] }, keyFile: { .init(path: $0, content: .bytes(256)) },
+      machine: { nil },
       resourceManager: { manager })
     bench.cluster.change { cluster in
       cluster.isQuorate = false

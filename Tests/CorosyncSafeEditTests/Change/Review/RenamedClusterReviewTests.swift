@@ -36,7 +36,8 @@ struct RenamedClusterReviewTests {
     }
     let root = bench.folder.path
     bench.options.host = HostReader(
-      users: .system, uidgidFiles: { _ in [] }, keyFile: { _ in .bytes(256) }, machine: { nil },
+      users: .system, uidgidFiles: { _ in [] }, keyFile: { .init(path: $0, content: .bytes(256)) },
+      machine: { nil },
       workloadFiles: { WorkloadFileReader(root: root) })
     let change = ReviewedChange(
       from: Configuration(Document(TwinBench.old)),

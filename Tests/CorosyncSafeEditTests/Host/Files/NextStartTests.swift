@@ -55,7 +55,8 @@ struct NextStartTests {
   @Test func `compression waits for a restart after its rollback`() throws {
     var bench = try TwinBench()
     bench.options.host = HostReader(
-      users: .system, uidgidFiles: { _ in [] }, keyFile: { _ in .bytes(256) }, machine: { nil },
+      users: .system, uidgidFiles: { _ in [] }, keyFile: { .init(path: $0, content: .bytes(256)) },
+      machine: { nil },
       daemonStart: { .zero })
     bench.cluster.answer(.refuse)
     let outcome = try bench.run(.operations([SetKey("totem.knet_compression_model", to: "zlib")]))
@@ -66,7 +67,8 @@ struct NextStartTests {
   @Test func `a damaged journal does not show that no restart is needed`() throws {
     var bench = try TwinBench()
     bench.options.host = HostReader(
-      users: .system, uidgidFiles: { _ in [] }, keyFile: { _ in .bytes(256) }, machine: { nil },
+      users: .system, uidgidFiles: { _ in [] }, keyFile: { .init(path: $0, content: .bytes(256)) },
+      machine: { nil },
       daemonStart: { .zero })
     let entry = try #require(try bench.setToken().entry)
     #expect(try bench.editor().possiblyPendingRestart() == nil)
