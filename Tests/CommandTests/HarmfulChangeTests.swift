@@ -53,7 +53,7 @@ import Testing
     #expect(hint.lowerBound < force.lowerBound, "\(result)")
   }
 
-  @Test(arguments: settings)
+  @Test(arguments: TestRun.inputs(settings, every: 2))
   func `set, apply and lint --base agree, and a forced change can be undone`(_ setting: Setting)
     throws
   {

@@ -78,10 +78,8 @@ import Testing
     defer { files.close(file) }
     do {
       try files.set(.accessControlList, to: Self.list, in: file)
-    } catch {
-      // The file system of the temporary folder may not support access control lists.
-      #expect(error.errno == .notSupported)
-      return
+    } catch  where error.errno == .notSupported {
+      try Test.cancel("the temporary directory has no access control lists")
     }
     _ = try write(try store())
     let replaced = try files.open(live, for: .reading)
@@ -149,8 +147,7 @@ import Testing
     // The state folder is in the protected folder, so it has to exist before.
     store.journal.directory.path.withPlatformString { _ = mkdir($0, 0o700) }
     let set = try CommandProcess.run(["chattr", "+\(attribute)", path.string])
-    // Some file systems have no such attributes.
-    guard set.status == 0 else { return }
+    if set.status != 0 { try Test.cancel("chattr can't protect files in the temporary directory") }
     defer { _ = try? CommandProcess.run(["chattr", "-\(attribute)", path.string]) }
     let error = #expect(throws: StoreError.self) { try write(store) }
     let advice = "to allow changes: chattr -\(attribute) \"\(path)\""

@@ -82,7 +82,7 @@ struct CheckDescriptionTests {
   }
 
   @Test(.slow) func `the program explains each check as a check`() throws {
-    for name in try checks().sorted() {
+    for name in TestRun.inputs(try checks().sorted(), every: 5) {
       let result = try Repository.run(["explain", name])
       #expect(result.lines.contains("\(name): check of a change"), "\(result)")
     }

@@ -49,7 +49,8 @@ class BatchProcess:
         self._start = time.monotonic()
         self._is_overdue = False
         command = [str(program), *LIBRARY, "--no-parallel", "--filter", self._filter()]
-        command += ["--event-stream-version", "0", "--event-stream-output-path", str(self._stream)]
+        command += ["--event-stream-version", "6.3"]
+        command += ["--event-stream-output-path", str(self._stream)]
         with self._log.open("wb") as log:
             # Linux divides CPU time among sessions, and each daemon of a lab has its own.
             self._process = subprocess.Popen(
@@ -89,6 +90,11 @@ class BatchProcess:
                 result.durations[name] = event["instant"]["absolute"] - starts[name]
             elif event["kind"] == "testSkipped":
                 result.skip_reasons[name] = text.partition(" skipped: ")[2][1:-1]
+            elif event["kind"] in ("testCancelled", "testCaseCancelled"):
+                result.skip_reasons[name] = text.partition(" cancelled: ")[2][1:-1]
+        # A test that cancels itself still ends.
+        for name in result.skip_reasons:
+            result.durations.pop(name, None)
         self._check_completion(result)
         return result
 

@@ -38,7 +38,7 @@ import Testing
 
   @Test(.slow, .enabled(if: Corpus.isAvailable, "\(Corpus.reason)"))
   func `they do so for the files of public projects`() throws {
-    try compare(TestRun.inputs(Corpus.files.get(), every: 10))
+    try compare(TestRun.inputs(Corpus.files.get(), every: 40))
   }
 
   private func compare(_ entries: [Corpus.Entry]) throws {
@@ -68,7 +68,7 @@ import Testing
 
   @Test(.slow) func `any bytes give a result or an error, and no secret`() throws {
     let seed = SplitMix64.seed(default: 1)
-    let rounds = TestRun.rounds(5000, few: 100)
+    let rounds = TestRun.rounds(5000, few: 30)
     try library.python("fuzz.py", ["\(seed)", "\(rounds)"] + library.write(Corpus.entries))
   }
 

@@ -28,8 +28,8 @@ import Testing
   }
 
   @Test(arguments: Command.allCases, TestRun.inputs(Cluster.all, every: 3))
-  func everyNodeComesBackByItself(during command: Command, in cluster: Cluster) {
-    guard SimulatedRuns.includes("power cuts") else { return }
+  func everyNodeComesBackByItself(during command: Command, in cluster: Cluster) throws {
+    try SimulatedRuns.skipUnlessWanted("power cuts")
     let results = KnownResults()
     let all = Array(0..<cluster.nodes)
     let distance = TestRun.level == .all ? 1 : command.quickStride

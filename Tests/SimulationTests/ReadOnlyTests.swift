@@ -51,7 +51,7 @@ import Testing
     #expect(missing == [])
   }
 
-  @Test(arguments: killed, [false, true])
+  @Test(arguments: TestRun.inputs(killed, every: 3), [false, true])
   func `nothing changes`(after command: String, isOnPmxcfs: Bool) {
     Cluster.run(isOnPmxcfs: isOnPmxcfs) { cluster in
       _ = cluster.world.offer(cluster.file.replacing("token: 3000", with: "token: 7000"))

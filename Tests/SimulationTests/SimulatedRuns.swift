@@ -1,5 +1,6 @@
 import Glibc
 import TestSupport
+import Testing
 
 /// The runs that the environment asks for.
 enum SimulatedRuns {
@@ -26,13 +27,16 @@ enum SimulatedRuns {
     wanted ?? UInt64(TestRun.rounds(full, few: few ?? full / 40))
   }
 
-  /// True if the runs with this name are wanted.
+  /// Skips the test unless the runs with this name are wanted.
   ///
   /// A search is a kind of run in which new seeds still find flaws. `make search-flaws` makes only
   /// those, `make simulate` all others, and the tests both. `COROSYNC_EDIT_JOB` overrides that.
-  static func includes(_ name: String, isSearch: Bool = false) -> Bool {
-    if let job = getenv("COROSYNC_EDIT_JOB") { return String(cString: job) == name }
-    return wanted == nil || isSearch == isSearching
+  static func skipUnlessWanted(_ name: String, isSearch: Bool = false) throws {
+    if let job = getenv("COROSYNC_EDIT_JOB") {
+      if String(cString: job) != name { try Test.cancel("COROSYNC_EDIT_JOB names other runs") }
+    } else if wanted != nil, isSearch != isSearching {
+      try Test.cancel("\"make \(isSearch ? "search-flaws" : "simulate")\" makes these runs")
+    }
   }
 
   /// A number of runs with its percentage: `3 (1.5 %)`.

@@ -18,34 +18,40 @@ import Testing
   }
 
   @Test(arguments: SimulatedRuns.starts)
-  func allNodesEndWithOneFileWhateverFails(from start: UInt64) {
-    simulate("changes", from: start, count: SimulatedRuns.runs(600)) {
+  func allNodesEndWithOneFileWhateverFails(from start: UInt64) throws {
+    try simulate("changes", from: start, count: SimulatedRuns.runs(600)) {
       Simulation.run(seed: $0, tellsStory: SimulatedRuns.chosen != nil, results: $1)
     }
   }
 
   @Test(arguments: SimulatedRuns.starts)
-  func proxmoxEndsWithOneFileBeforeItsWatchdog(from start: UInt64) {
-    simulate("pmxcfs", from: start, count: SimulatedRuns.runs(300)) {
+  func proxmoxEndsWithOneFileBeforeItsWatchdog(from start: UInt64) throws {
+    try simulate("pmxcfs", from: start, count: SimulatedRuns.runs(300)) {
       Simulation.run(seed: $0, onPmxcfs: true, tellsStory: SimulatedRuns.chosen != nil, results: $1)
     }
   }
 
-  @Test(arguments: [false, true], SimulatedRuns.starts)
-  func stepsEndCompleteOrUndoneWhateverFails(onPmxcfs: Bool, from start: UInt64) {
-    for kind in SimulatedSeries.Kind.allCases {
-      simulate(
-        kind.rawValue + (onPmxcfs ? " on pmxcfs" : ""), from: start, count: SimulatedRuns.runs(40)
-      ) {
-        SeriesSimulation.run(
-          kind, seed: $0, onPmxcfs: onPmxcfs, tellsStory: SimulatedRuns.chosen != nil, results: $1)
-      }
+  @Test(arguments: SimulatedSeries.Kind.allCases, SimulatedRuns.starts)
+  func stepsEndCompleteOrUndoneWhateverFails(_ kind: SimulatedSeries.Kind, from start: UInt64)
+    throws
+  {
+    try simulate(kind.rawValue, from: start, count: SimulatedRuns.runs(40)) {
+      SeriesSimulation.run(
+        kind, seed: $0, onPmxcfs: false, tellsStory: SimulatedRuns.chosen != nil, results: $1)
+    }
+  }
+
+  @Test(arguments: SimulatedSeries.Kind.allCases, SimulatedRuns.starts)
+  func stepsOnProxmoxEndCompleteOrUndone(_ kind: SimulatedSeries.Kind, from start: UInt64) throws {
+    try simulate("\(kind.rawValue) on pmxcfs", from: start, count: SimulatedRuns.runs(40)) {
+      SeriesSimulation.run(
+        kind, seed: $0, onPmxcfs: true, tellsStory: SimulatedRuns.chosen != nil, results: $1)
     }
   }
 
   @Test(arguments: FailureScenario.Kind.allCases, SimulatedRuns.starts)
-  func noRollbackMakesAFailureWorse(_ kind: FailureScenario.Kind, from start: UInt64) {
-    simulate(kind.rawValue, from: start, count: SimulatedRuns.runs(200, few: 2)) {
+  func noRollbackMakesAFailureWorse(_ kind: FailureScenario.Kind, from start: UInt64) throws {
+    try simulate(kind.rawValue, from: start, count: SimulatedRuns.runs(200, few: 2)) {
       FailureSimulation.run(
         FailureScenario(kind, seed: $0), seed: $0, tellsStory: SimulatedRuns.chosen != nil,
         results: $1
@@ -55,11 +61,11 @@ import Testing
 
   /// The seed picks the scenario, so that consecutive seeds play each one once.
   @Test(arguments: SimulatedRuns.starts.indices)
-  func everyCommandReachesTheWantedFileAfterAnyHandEdit(part: Int) {
+  func everyCommandReachesTheWantedFileAfterAnyHandEdit(part: Int) throws {
     let all = EditScenario.all
     let count = SimulatedRuns.wanted ?? UInt64(TestRun.rounds(all.count + 1, few: 8))
     let start = SimulatedRuns.starts[0] + UInt64(part) * (count / 2)
-    simulate("hand edits", from: start, count: count) { seed, results in
+    try simulate("hand edits", from: start, count: count) { seed, results in
       EditSimulation.run(
         all[Int(seed % UInt64(all.count))], seed: seed, hasFaults: false,
         tellsStory: SimulatedRuns.chosen != nil, results: results)
@@ -80,9 +86,9 @@ import Testing
   }
 
   @Test(arguments: SimulatedRuns.starts)
-  func aChangeAfterAHandEditEndsAtWhatRanWhateverFails(from start: UInt64) {
+  func aChangeAfterAHandEditEndsAtWhatRanWhateverFails(from start: UInt64) throws {
     let accepted = EditScenario.all.filter { $0.handEdit != nil && $0.isAcceptedAtOnce == true }
-    simulate("hand edits with faults", from: start, count: SimulatedRuns.runs(600, few: 6)) {
+    try simulate("hand edits with faults", from: start, count: SimulatedRuns.runs(600, few: 6)) {
       EditSimulation.run(
         accepted[Int($0 % UInt64(accepted.count))], seed: $0, hasFaults: true,
         tellsStory: SimulatedRuns.chosen != nil, results: $1)
@@ -90,8 +96,8 @@ import Testing
   }
 
   @Test(arguments: SimulatedRuns.starts)
-  func theAdviceFinishesAnyRenumbering(from start: UInt64) {
-    simulate("renumbering", from: start, count: SimulatedRuns.runs(600, few: 4)) {
+  func theAdviceFinishesAnyRenumbering(from start: UInt64) throws {
+    try simulate("renumbering", from: start, count: SimulatedRuns.runs(600, few: 4)) {
       RenumberingSimulation.run(
         RenumberingScenario(seed: $0), seed: $0, tellsStory: SimulatedRuns.chosen != nil,
         results: $1)
@@ -115,8 +121,8 @@ import Testing
       // pmxcfs has put the old addresses back into the corrected local copies, without a reload.
       4_486_158_266,
     ])
-  func theAdviceFinishesARareRenumbering(seed: UInt64) {
-    simulate("renumbering", from: seed, count: 1) {
+  func theAdviceFinishesARareRenumbering(seed: UInt64) throws {
+    try simulate("renumbering", from: seed, count: 1) {
       RenumberingSimulation.run(
         RenumberingScenario(withAddressesFrom: $0), seed: $0,
         tellsStory: SimulatedRuns.chosen != nil, results: $1)
@@ -139,8 +145,8 @@ import Testing
       // The move is killed before it has stopped the moved node, whose links are down for that.
       1_500_000_133,
     ])
-  func theAdviceFinishesARareMoveOfHostNames(seed: UInt64) {
-    simulate("renumbering", from: seed, count: 1) {
+  func theAdviceFinishesARareMoveOfHostNames(seed: UInt64) throws {
+    try simulate("renumbering", from: seed, count: 1) {
       RenumberingSimulation.run(
         RenumberingScenario(seed: $0), seed: $0, tellsStory: false, results: $1)
     }
@@ -172,15 +178,15 @@ import Testing
   }
 
   @Test(arguments: SimulatedJob.Kind.allCases, SimulatedRuns.starts)
-  func aJobEndsDoneOrUndoneWhateverFails(_ job: SimulatedJob.Kind, from start: UInt64) {
-    simulate(job.rawValue, from: start, count: SimulatedRuns.runs(200, few: 2)) {
+  func aJobEndsDoneOrUndoneWhateverFails(_ job: SimulatedJob.Kind, from start: UInt64) throws {
+    try simulate(job.rawValue, from: start, count: SimulatedRuns.runs(200, few: 2)) {
       JobSimulation.run(job, seed: $0, tellsStory: SimulatedRuns.chosen != nil, results: $1)
     }
   }
 
   @Test(arguments: [false, true], SimulatedRuns.starts)
-  func survivorsOfAChangeCanBeChangedAgain(onPmxcfs: Bool, from start: UInt64) {
-    simulate(
+  func survivorsOfAChangeCanBeChangedAgain(onPmxcfs: Bool, from start: UInt64) throws {
+    try simulate(
       "lost in \(onPmxcfs ? "pmxcfs" : "changes")", from: start, count: SimulatedRuns.runs(160)
     ) {
       Simulation.run(
@@ -190,8 +196,8 @@ import Testing
   }
 
   @Test(arguments: SimulatedJob.Kind.allCases, SimulatedRuns.starts)
-  func survivorsOfAJobCanBeChangedAgain(_ job: SimulatedJob.Kind, from start: UInt64) {
-    simulate("lost in \(job.rawValue)", from: start, count: SimulatedRuns.runs(40)) {
+  func survivorsOfAJobCanBeChangedAgain(_ job: SimulatedJob.Kind, from start: UInt64) throws {
+    try simulate("lost in \(job.rawValue)", from: start, count: SimulatedRuns.runs(40)) {
       JobSimulation.run(
         job, seed: $0, losesMachine: true, tellsStory: SimulatedRuns.chosen != nil, results: $1)
     }
@@ -295,8 +301,8 @@ import Testing
   private func simulate(
     _ name: String, from start: UInt64, count: UInt64,
     _ run: (_ seed: UInt64, KnownResults) -> Simulation.Result
-  ) {
-    guard SimulatedRuns.includes(name) else { return }
+  ) throws {
+    try SimulatedRuns.skipUnlessWanted(name)
     var runs = 0
     var failed = 0
     var timeWithoutQuorum = 0

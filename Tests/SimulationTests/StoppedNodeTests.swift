@@ -21,8 +21,8 @@ import Testing
   ]
 
   @Test(arguments: SimulatedRuns.starts)
-  func `it joins at its next start, whatever becomes of a change`(from start: UInt64) {
-    guard SimulatedRuns.includes("stopped node") else { return }
+  func `it joins at its next start, whatever becomes of a change`(from start: UInt64) throws {
+    try SimulatedRuns.skipUnlessWanted("stopped node")
     let seeds = SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(160))
     defer {
       if SimulatedRuns.wanted != nil {

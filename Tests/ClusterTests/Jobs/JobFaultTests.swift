@@ -106,7 +106,7 @@ extension JobTests {
       #expect(try lab.marks() == before, "\(result)")
     }
 
-    @Test(arguments: [LabJob.nodeAdd, .nodeReplace, .create])
+    @Test(arguments: TestRun.sample([LabJob.nodeAdd, .nodeReplace, .create], every: 1))
     func oneControlCUndoesTheJobAndSaysSo(_ job: LabJob) throws {
       try lab.prepare(for: job)
       let before = try lab.marks()

@@ -8,7 +8,7 @@ import Testing
 /// a lab, whose nodes share their cores, so these tests slow the reload down.
 @Suite(.serialized, .enabled(if: Availability.canRunLab, "\(Availability.needsLab)"))
 struct RunningMemberRemovalTests {
-  @Test(arguments: [["uno", "dos"], ["uno", "dos", "tres", "cuatro"]])
+  @Test(arguments: TestRun.sample([["uno", "dos"], ["uno", "dos", "tres", "cuatro"]], every: 1))
   func theOthersStopExpectingItsVote(nodes: [String]) throws {
     try removeLast(of: nodes)
   }

@@ -12,7 +12,7 @@ import Testing
   }
 
   /// The plan rightly stops node1, and says that it stops node3 too.
-  @Test(arguments: [SystemService.Action.stop, .restart])
+  @Test(arguments: TestRun.inputs([SystemService.Action.stop, .restart], every: 2))
   func `a repair that stops a healthy member fails`(action: SystemService.Action) throws {
     let cluster = try cluster(after: "exampleStillRuns 1")
     try cluster.followAdvice()

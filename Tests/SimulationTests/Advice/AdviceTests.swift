@@ -20,9 +20,12 @@ import Testing
     return InterruptedCommand(seed: seed)
   }
 
+  private static let onlyInSearch: ConditionTrait = .enabled(
+    if: SimulatedRuns.wanted != nil, "\"make search-flaws\" makes these runs")
+
   @Test(arguments: SimulatedRuns.starts)
   func theOperatorArrives(from start: UInt64) throws {
-    guard SimulatedRuns.includes(Self.name, isSearch: true) else { return }
+    try SimulatedRuns.skipUnlessWanted(Self.name, isSearch: true)
     let results = KnownResults()
     var tally = AdviceTally()
     for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(200)) {
@@ -46,18 +49,16 @@ import Testing
   }
 
   /// The tests have only the chosen runs of ``PairedFaultsTests``.
-  @Test(arguments: SimulatedRuns.starts)
+  @Test(onlyInSearch, arguments: SimulatedRuns.starts)
   func theOperatorArrivesBesideAnInvalidFileOrAFilter(from start: UInt64) throws {
-    guard SimulatedRuns.wanted != nil else { return }
     try follow(PairedFaults.name, from: start, runs: SimulatedRuns.runs(40)) { seed in
       PairedFaults(seed: seed)
     }
   }
 
   /// A run takes seconds, so the tests have only the chosen ones of ``OutageAdviceTests``.
-  @Test(arguments: SimulatedRuns.starts)
+  @Test(onlyInSearch, arguments: SimulatedRuns.starts)
   func theOperatorArrivesDuringAnOutage(from start: UInt64) throws {
-    guard SimulatedRuns.wanted != nil else { return }
     try follow(CommandInOutage.name, from: start, runs: SimulatedRuns.runs(40)) { seed in
       CommandInOutage(seed: seed)
     }
@@ -188,7 +189,7 @@ import Testing
   private func follow(
     _ name: String, from start: UInt64, runs: UInt64, trouble: (UInt64) -> any Trouble
   ) throws {
-    guard SimulatedRuns.includes(name, isSearch: true) else { return }
+    try SimulatedRuns.skipUnlessWanted(name, isSearch: true)
     let results = KnownResults()
     var tally = AdviceTally()
     for seed in SimulatedRuns.seeds(from: start, of: runs) {

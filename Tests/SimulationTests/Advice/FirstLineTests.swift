@@ -7,8 +7,8 @@ import Testing
   private static let name = "state"
 
   @Test(arguments: SimulatedRuns.starts)
-  func theFirstLineAgreesWithTheDaemons(from start: UInt64) {
-    guard SimulatedRuns.includes(Self.name) else { return }
+  func theFirstLineAgreesWithTheDaemons(from start: UInt64) throws {
+    try SimulatedRuns.skipUnlessWanted(Self.name)
     let results = KnownResults()
     for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(100)) {
       let cluster = BrokenCluster(seed: seed, .wide)

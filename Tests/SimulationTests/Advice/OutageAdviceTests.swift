@@ -48,7 +48,7 @@ import Testing
     _ = try follow(trouble)
   }
 
-  @Test func `a move to a dead network is rolled back without --force`() throws {
+  @Test(.verySlow) func `a move to a dead network is rolled back without --force`() throws {
     let trouble = try trouble(.moveLink, Self.deadNewNetwork, afterWrite: 3)
     let world = World(seed: trouble.seed, nodes: 3, content: [], tellsStory: false)
     let simulation = AdviceSimulation(world: world)

@@ -11,8 +11,8 @@ import Testing
   private static let name = "faults"
 
   @Test(arguments: SimulatedRuns.starts)
-  func everyNodeListsTheSameFaults(from start: UInt64) {
-    guard SimulatedRuns.includes(Self.name) else { return }
+  func everyNodeListsTheSameFaults(from start: UInt64) throws {
+    try SimulatedRuns.skipUnlessWanted(Self.name)
     let results = KnownResults()
     for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(100)) {
       expectSameFaults(seed: seed, results)

@@ -12,7 +12,7 @@ import Testing
     "qdevice setup \(Site.deviceHost)",
   ]
 
-  @Test(arguments: commands, [Site.NameServer.slow, .dead])
+  @Test(arguments: TestRun.inputs(commands, every: 3), [Site.NameServer.slow, .dead])
   func `a reload is refused until the printed lines are in the hosts file`(
     command: String, nameServer: Site.NameServer
   ) {

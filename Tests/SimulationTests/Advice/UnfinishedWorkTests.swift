@@ -91,7 +91,7 @@ import Testing
     }
   }
 
-  @Test(arguments: [true, false])
+  @Test(.verySlow, arguments: [true, false])
   func `the result of a move tells a requested rollback from the deadline`(isRequested: Bool) {
     Cluster.run { cluster in
       let world = cluster.world

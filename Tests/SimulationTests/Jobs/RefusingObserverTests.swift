@@ -125,7 +125,7 @@ import Testing
   /// The seeds choose both forms of each job.
   @Test(arguments: kinds.values.sorted { $0.rawValue < $1.rawValue }, [false, true])
   func aJobIsDeclined(kind: SimulatedJob.Kind, allowsSteps: Bool) {
-    for seed in UInt64(1)...8 {
+    for seed in TestRun.inputs(UInt64(1)...8, every: 4) {
       let job = Self.job(kind, seed: seed)
       expectObeyed(on: job, allowsSteps: allowsSteps) { program, observer in
         _ = try Self.runner(program, observer).run(job.request)
@@ -157,7 +157,7 @@ import Testing
     }
   }
 
-  @Test(arguments: [UserDecision.confirmed, .back, nil])
+  @Test(arguments: TestRun.inputs([UserDecision.confirmed, .back, nil], every: 3))
   func aWaitingChangeIsNeitherDecidedNorRecovered(decision: UserDecision?) {
     let change: Action = { program, _ in
       var options = EditOptions(reachingFrom: program)

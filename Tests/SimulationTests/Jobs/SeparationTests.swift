@@ -88,7 +88,7 @@ import Testing
   static let steps: [Place] =
     (1...5).map { Place(nodes: 2, step: $0) } + (1...4).map { Place(nodes: 3, step: $0) }
 
-  @Test(arguments: steps, [false, true])
+  @Test(arguments: TestRun.inputs(steps, every: 3), [false, true])
   func aKilledJobIsFinished(at place: Place, byRecover: Bool) {
     SeparationBench.run(nodes: place.nodes) { bench in
       let node = place.nodes - 1

@@ -19,7 +19,7 @@ import Testing
     try result.get()
   }
 
-  @Test(arguments: TestRun.inputs(NodeLoss.all, every: 13))
+  @Test(arguments: TestRun.inputs(NodeLoss.all, every: 29))
   func `doctor leads to a lasting quorum`(loss: NodeLoss) throws {
     try after(loss) { cluster in
       var follower = LossFollower(on: cluster)

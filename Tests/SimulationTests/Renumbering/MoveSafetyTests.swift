@@ -17,7 +17,7 @@ import Testing
   }
 
   /// The test words the precaution itself, because it is about the judge.
-  @Test(arguments: ["", "note: stop corosync on node5 before it is connected again\n"])
+  @Test(.verySlow, arguments: ["", "note: stop corosync on node5 before it is connected again\n"])
   func `an unplugged node stalls the members after a move unless it is stopped`(advice: String) {
     Cluster.run(nodes: 5) { cluster in
       cluster.change { state in

@@ -6,8 +6,8 @@ import Testing
   private static let name = "repair"
 
   @Test(arguments: SimulatedRuns.starts)
-  func aBrokenClusterIsRepairedWithoutHarm(from start: UInt64) {
-    guard SimulatedRuns.includes(Self.name, isSearch: true) else { return }
+  func aBrokenClusterIsRepairedWithoutHarm(from start: UInt64) throws {
+    try SimulatedRuns.skipUnlessWanted(Self.name, isSearch: true)
     let results = KnownResults()
     var tally = RepairTally()
     for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(400)) {

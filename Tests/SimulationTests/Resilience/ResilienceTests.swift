@@ -7,7 +7,7 @@ import Testing
 
   @Test(arguments: SimulatedRuns.starts)
   func commandsAreRefusedForAddedLossesOnly(from start: UInt64) throws {
-    guard SimulatedRuns.includes(Self.name) else { return }
+    try SimulatedRuns.skipUnlessWanted(Self.name)
     let workloads = try WorkloadFolders()
     let results = KnownResults()
     var tally = ResilienceTally()
@@ -33,5 +33,25 @@ import Testing
           """)
       }
     }
+  }
+
+  @Test(
+    .verySlow,
+    arguments: [
+      // A single node has to probe its second one, which answers, but not to ssh.
+      4_411_786,
+      // A tie breaker is pending, and the next change gives it another winner.
+      4_410_334,
+      // An edit by hand takes a pending tie breaker back, or a command removes it.
+      4_410_270, 4_410_913, 4_410_151, 4_411_373,
+      // An absent node is added beside a device that has never voted.
+      4_411_923,
+    ])
+  func aRareRunIsJudgedRight(seed: UInt64) throws {
+    let result = ResilienceSimulation.run(
+      seed: seed, workloads: try WorkloadFolders(), results: KnownResults())
+    var tally = ResilienceTally()
+    tally.add(result, of: seed)
+    #expect(tally.failures.isEmpty, "\(result.story.joined(separator: "\n"))")
   }
 }

@@ -11,8 +11,8 @@ import Testing
   private static let name = "promises"
 
   @Test(arguments: SimulatedRuns.starts)
-  func noViewIsMoreHopefulThanTheDaemons(from start: UInt64) {
-    guard SimulatedRuns.includes(Self.name) else { return }
+  func noViewIsMoreHopefulThanTheDaemons(from start: UInt64) throws {
+    try SimulatedRuns.skipUnlessWanted(Self.name)
     let results = KnownResults()
     var kept = 0
     for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(2400, few: 24)) {

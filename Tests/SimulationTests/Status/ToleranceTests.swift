@@ -8,8 +8,8 @@ import Testing
   private static let name = "status"
 
   @Test(arguments: SimulatedRuns.starts)
-  func statusAgreesWithTheDaemons(from start: UInt64) {
-    guard SimulatedRuns.includes(Self.name) else { return }
+  func statusAgreesWithTheDaemons(from start: UInt64) throws {
+    try SimulatedRuns.skipUnlessWanted(Self.name)
     let results = KnownResults()
     var comparisons = 0
     for seed in SimulatedRuns.seeds(from: start, of: SimulatedRuns.runs(3200)) {

@@ -9,13 +9,8 @@ import Testing
   @Test func theRulesRefuseExactlyWhatTheDaemonRefuses() throws {
     let seed = SplitMix64.seed(default: 4)
     let files = Self.files(seed)
-    var reached: [String: Int] = [:]
     var disagreements = 0
     for (index, (file, outcome)) in zip(files, try DaemonJudge.test(files)).enumerated() {
-      for check in DaemonCheck.all where outcome.output.contains(check.text) {
-        reached[check.id, default: 0] += 1
-      }
-      if outcome.status >= 128 { reached["crash", default: 0] += 1 }
       if Self.isUndefined(file) { continue }
       let findings = Self.findings(file)
       guard findings.isEmpty != outcome.isAccepted else { continue }
@@ -29,12 +24,16 @@ import Testing
         \(escapedLines(file))
         """)
     }
-    print("\(files.count) files; reached: \(reached.sorted { $0.key < $1.key })")
     #expect(disagreements == 0)
-    // It takes all rounds to reach the rarest checks.
-    guard TestRun.level == .all else { return }
-    let missing = Set(DaemonCheck.all.filter(\.isReachable).map(\.id)).subtracting(reached.keys)
-    #expect(missing.isEmpty)
+  }
+
+  @Test(.enabled(if: TestRun.level == .all, "it takes all rounds to reach the rarest checks"))
+  func theFilesReachEveryCheckOfTheDaemon() throws {
+    let outcomes = try DaemonJudge.test(Self.files(SplitMix64.seed(default: 4)))
+    let missing = DaemonCheck.all.filter { check in
+      check.isReachable && !outcomes.contains { $0.output.contains(check.text) }
+    }
+    #expect(missing.map(\.id) == [])
   }
 
   static func files(_ seed: UInt64) -> [[UInt8]] {

@@ -63,7 +63,7 @@ struct SeriesTests {
     #expect(try CommandFile.text(bench.folder["state/series/damaged-\(record)"]) == "broken")
   }
 
-  @Test func moreStepsThanCanBeOnRecordAreRefused() throws {
+  @Test(.verySlow) func moreStepsThanCanBeOnRecordAreRefused() throws {
     let extra = (4...70).map {
       "  node {\n    name: n\($0)\n    nodeid: \($0)\n    ring0_addr: 10.0.0.\($0)\n  }\n"
     }
