@@ -24,7 +24,7 @@ struct ReadmeTests {
     let steps = job.compactMap { $0.firstMatch(of: /- run: (.+)/)?.1 }
     let script = steps.map { "  " + $0.replacing("make dist", with: "make deb") }
     #expect(
-      try Repository.text("README.md").contains(
+      try Repository.text("Documentation/install.md").contains(
         "/\(image) sh -ec '\n\(script.joined(separator: "\n"))'\n"))
   }
 
