@@ -41,10 +41,15 @@ package struct LostNodeRemoval {
     ofOfflineNodesIn state: ClusterState, and member: Node? = nil, from file: Configuration
   ) {
     let nodes = file.nodes(notIn: state.joinedIDs.filter { $0 != member?.id?.value })
-    if let removal = LostNodeRemoval(of: nodes, from: file, in: state) {
-      self = removal
+    let withDevice = { LostNodeRemoval(of: nodes, withDevice: true, from: file, in: state) }
+    guard let removal = LostNodeRemoval(of: nodes, from: file, in: state) ?? withDevice() else {
+      return nil
+    }
+    // Beside a dead device, the remaining nodes may have no vote to spare.
+    if !state.hasDeviceVote, !removal.isAccepted, let both = withDevice(), both.isAccepted {
+      self = both
     } else {
-      self.init(of: nodes, withDevice: true, from: file, in: state)
+      self = removal
     }
   }
 
