@@ -12,8 +12,21 @@ struct ChangeFromLintBase {
   /// the branch into which the change goes, if its version is higher.
   let versionBase: Configuration
 
-  /// False if a mistake in the former content, or its repair, would look like a change of the nodes.
-  private let hadClearNodes: Bool
+  /// How far the former content allows a comparison.
+  private enum FormerContent {
+    case comparable
+
+    /// It is a template, or no corosync.conf at all.
+    case notPlain
+
+    /// A mistake in it, or its repair, would look like a change of the nodes.
+    case broken
+
+    /// It is broken, and the change does nothing but repair it.
+    case onlyRepaired
+  }
+
+  private let former: FormerContent
 
   /// Nil if the source has no former content, or if only the layout or comments have changed.
   init?(_ source: LintSource, as new: Configuration, _ options: RuleOptions) {
@@ -22,7 +35,14 @@ struct ChangeFromLintBase {
     let old = read(base)
     if let lines = old.document.effectiveLines, lines == new.document.effectiveLines { return nil }
     name = source.name
-    hadClearNodes = Self.hasClearNodes(old)
+    former =
+      if !old.document.isPlainConfiguration {
+        .notPlain
+      } else if Self.hasClearNodes(old) {
+        .comparable
+      } else {
+        Self.isOnlyRepair(from: old, to: new) ? .onlyRepaired : .broken
+      }
     subject = HazardSubject(from: old, to: new, options: options)
     // If two changes raise the version to the same number, git merges them without a conflict. So
     // the version in the target branch counts too.
@@ -44,7 +64,7 @@ struct ChangeFromLintBase {
 
   /// True if the former content is a template, whatever the present one is.
   var wasTemplate: Bool {
-    guard !old.document.isPlainConfiguration,
+    guard former == .notPlain,
       let scanner = try? TemplateScanner(old.document.bytes, path: name)
     else { return false }
     return scanner.hasEffectiveTag
@@ -53,13 +73,10 @@ struct ChangeFromLintBase {
   /// The note about a change that is neither checked nor a finding; nil for any other.
   var noteOnUncheckedChange: TemplateCheck.UncheckedPart? {
     let reason: String
-    if !old.document.isPlainConfiguration {
-      if wasTemplate { return nil }
-      reason = "the base version is not a plain corosync.conf"
-    } else if !hadClearNodes, isOnlyRepair {
-      reason = "it only repairs a broken file; \(adviceToCheck)"
-    } else {
-      return nil
+    switch former {
+    case .notPlain where !wasTemplate: reason = "the base version is not a plain corosync.conf"
+    case .onlyRepaired: reason = "it only repairs a broken file; \(adviceToCheck)"
+    case .notPlain, .comparable, .broken: return nil
     }
     return TemplateCheck.UncheckedPart(
       line: 1, message: "the change was not checked, because \(reason)")
@@ -70,12 +87,12 @@ struct ChangeFromLintBase {
   }
 
   /// True if the change takes no more lines than it corrects errors, so that it does nothing else.
-  private var isOnlyRepair: Bool {
+  private static func isOnlyRepair(from old: Configuration, to new: Configuration) -> Bool {
     func errorCount(of file: Configuration) -> Int {
       RuleSet.standard.check(file).count { $0.severity == .error }
     }
     let difference = LineDifference(from: old.document.settingsText, to: new.document.settingsText)
-    return Self.hasClearNodes(new)
+    return hasClearNodes(new)
       && difference.changedLineCount <= errorCount(of: old) - errorCount(of: new)
   }
 
@@ -109,17 +126,18 @@ struct ChangeFromLintBase {
   }
 
   private func allFindings(besides faults: [Diagnostic]) -> [Diagnostic] {
-    guard old.document.isPlainConfiguration else { return [] }
-    guard hadClearNodes else {
-      if isOnlyRepair { return [] }
+    switch former {
+    case .notPlain, .onlyRepaired: return []
+    case .broken:
       let message =
         "the change can't be checked, because the previous file has invalid syntax, nodeids or "
         + "addresses; \(adviceToCheck)"
       return [Diagnostic("change-not-judged", .warning, at: new.place(ofSection: "totem"), message)]
+    case .comparable:
+      // The mistakes of the new file have findings of their own.
+      guard Self.hasClearNodes(new) else { return [] }
+      return HazardFindings(subject: subject, file: name).findings(besides: faults)
     }
-    // The mistakes of the new file have findings of their own.
-    guard Self.hasClearNodes(new) else { return [] }
-    return HazardFindings(subject: subject, file: name).findings(besides: faults)
   }
 
   /// The rules whose faults make it unclear which nodes a file has.
