@@ -31,6 +31,9 @@ public struct Hazard: Sendable, Hashable {
   /// What happens if the hazard is overridden, in whole sentences; empty if the message says it.
   package internal(set) var risk = ""
 
+  /// True if the advice is to run `doctor`.
+  package internal(set) var refersToDoctor = false
+
   /// Creates a hazard; `advice` says what to do instead.
   public init(
     _ id: ID, _ kind: Kind, _ message: String, advice: String, at range: Range<Int>? = nil

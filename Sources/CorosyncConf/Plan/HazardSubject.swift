@@ -28,6 +28,9 @@ package struct HazardSubject: Sendable {
   /// The timeout with which this machine's corosync-qdevice runs, in milliseconds; nil if unknown.
   package var runningDeviceTimeout: UInt32?
 
+  /// True if this machine's corosync-qdevice is known to run with the settings of the new file.
+  package var deviceRunsNewSettings = false
+
   /// The file with the values that the daemon has read at its start; nil if the old one has them.
   package var started: Configuration?
 

@@ -25,6 +25,9 @@ public struct Objection: Error, Hashable, CustomStringConvertible {
   /// The path of the key in the new file that a node objects to; nil if it is about no single key.
   package private(set) var key: String?
 
+  /// The form of `doctor` that the advice names; nil if it names none.
+  var referral: Referral.Target?
+
   /// The address at which sshd has refused the login, if that is the objection; it is not encoded.
   var refusedLogin: SSHTarget?
 
@@ -55,8 +58,14 @@ public struct Objection: Error, Hashable, CustomStringConvertible {
 
   /// This objection for a situation in which no `--force` should be offered.
   package var withoutOverride: Objection {
-    isForcible ? Objection(node: node, id: id, message: message, advice: advice) : self
+    guard isForcible else { return self }
+    var objection = Objection(node: node, id: id, message: message, advice: advice)
+    objection.referral = referral
+    return objection
   }
+
+  /// This objection with neither advice nor an offer of `--force`.
+  var withoutAdvice: Objection { Objection(node: node, id: id, message: message) }
 
   /// Returns this objection with the risk of overriding it.
   func risking(_ risk: String) -> Objection {
@@ -82,6 +91,14 @@ extension Objection {
   /// Describes any error.
   init(_ error: any Error) { self = error as? Objection ?? Objection(message: "\(error)") }
 
+  init(
+    node: String = "", id: String = "", message: String, referral: Referral,
+    isForcible: Bool = false
+  ) {
+    self.init(node: node, id: id, message: message, advice: referral.text, isForcible: isForcible)
+    self.referral = referral.target
+  }
+
   /// Creates the objection of a check, whose name `--force` accepts.
   init(forcedBy check: some RawRepresentable<String>, _ message: String, advice: String) {
     self.init(id: check.rawValue, message: message, advice: advice, isForcible: true)
@@ -94,6 +111,7 @@ extension Objection {
       id: hazard.id.rawValue, message: hazard.message, advice: hazard.advice,
       isForcible: hazard.kind == .accepted)
     risk = hazard.risk
+    if hazard.refersToDoctor { referral = .diagnosis }
   }
 
   /// Creates the objection to a new file, with the key if the hazard is about a node's address.
@@ -108,19 +126,9 @@ extension Objection {
   }
 }
 
-extension [Objection] {
-  /// Returns the objections without any advice that names a command, with or without options.
-  func withoutAdvice(toRun command: ShellCommand) -> [Objection] {
-    map { objection in
-      guard objection.advice.contains(command.description) else { return objection }
-      return Objection(node: objection.node, id: objection.id, message: objection.message)
-    }
-  }
-}
-
 // Nodes send their objections without their own name.
 extension Objection: Codable {
-  private enum CodingKeys: CodingKey { case node, id, message, advice, isForcible, key }
+  private enum CodingKeys: CodingKey { case node, id, message, advice, isForcible, key, referral }
 
   /// Reads an objection; a missing `node` is empty.
   public init(from decoder: any Decoder) throws {
@@ -132,6 +140,7 @@ extension Objection: Codable {
       advice: try fields.decode(String.self, forKey: .advice),
       isForcible: try fields.decode(Bool.self, forKey: .isForcible))
     key = try fields.decodeIfPresent(String.self, forKey: .key)
+    referral = try fields.decodeIfPresent(Referral.Target.self, forKey: .referral)
   }
 
   /// Writes the objection, without an empty `node`.
@@ -144,5 +153,6 @@ extension Objection: Codable {
     try fields.encode(advice.isEmpty ? risk : advice, forKey: .advice)
     try fields.encode(isForcible, forKey: .isForcible)
     try fields.encodeIfPresent(key, forKey: .key)
+    try fields.encodeIfPresent(referral, forKey: .referral)
   }
 }

@@ -47,7 +47,6 @@ struct Commit: UsesEditContext {
     guard edit.objections.isEmpty else { throw .refused(edit) }
     edit.delivery = delivery(of: edit)
     edit.checks = try check(edit, on: files)
-    edit.checks.warnings = edit.checks.warnings.uniqued()
     edit.secondsToConfirm = perChange.confirmWithin
 
     if options.isDryRun { return outcome(.dryRun, of: edit, edit.checks.warnings) }

@@ -70,10 +70,8 @@ package struct LostNodeRemoval {
 
   /// True if the members would not get quorum by the present file when they start.
   package var isNeededForQuorum: Bool {
-    let seeingDevice: Set<NodeID>? = state.hasDeviceVote ? nil : []
-    return !QuorumSettings(file)
-      .verdicts(of: [state.joinedIDs], device: seeingDevice, after: .coldStart)
-      .contains(where: \.isQuorate)
+    !QuorumSettings(file)
+      .canBeQuorate(state.joinedIDs, withDevice: state.hasDeviceVote, after: .coldStart)
   }
 
   /// True if neither the two files nor the state of the cluster give a reason to refuse the change.

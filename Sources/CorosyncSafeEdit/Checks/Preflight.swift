@@ -18,6 +18,9 @@ public enum Preflight {
 
     /// True if `--force` can override the check.
     public var isForcible = true
+
+    /// The form of `doctor` that the advice names; nil if it names none.
+    var referral: Referral.Target?
   }
 
   /// The checks, with the names that `--force` accepts.
@@ -75,9 +78,9 @@ public enum Preflight {
     _ configuration: Configuration, _ state: ClusterState, _ host: HostReader?, isNeeded: Bool
   ) -> Finding? {
     guard let quorum = state.quorum, !quorum.isQuorate else { return nil }
-    var advice = "to find the cause: \(here: "corosync-edit doctor")"
+    var referral = Referral.cause
     if isNeeded, let rescue = ExpectedVotesPreflight.advice(for: state, configuration, host) {
-      advice += "; or, \(rescue.condition): \(rescue.command)"
+      referral.text += "; or, \(rescue.condition): \(rescue.command)"
     }
     let reason =
       if quorum.isWaitingForAll {
@@ -89,7 +92,8 @@ public enum Preflight {
     return Finding(
       check: .quorum, message: "the cluster is not quorate: \(reason)",
       risk: "another partition may be running with the old configuration",
-      advice: advice, isForcible: !isNeeded)
+      isForcible: !isNeeded
+    ).advising(referral)
   }
 
   /// `stopped` has the nodes that get the new file although they are not members.
@@ -106,8 +110,8 @@ public enum Preflight {
     }
     return Finding(
       check: .members, message: notMembers(away.map { escaped($0.label) }),
-      risk: missed?.task ?? "the change is not tried on the missing nodes, whose votes are lacking",
-      advice: obstacles.joined() + "to find the cause: \(away.doctorCommand)")
+      risk: missed?.task ?? "the change is not tried on the missing nodes, whose votes are lacking"
+    ).advising(.cause(on: away.nameForDoctor).after(obstacles.joined()))
   }
 
   private static func checkVersion(_ configuration: Configuration, _ state: ClusterState)
@@ -121,8 +125,8 @@ public enum Preflight {
       message: "corosync runs config_version \(running), but the file has \(file)",
       risk:
         "the reload applies all differences between the file and the running configuration, not "
-        + "only this change",
-      advice: "to see how to apply or discard the file: \(here: "corosync-edit doctor")")
+        + "only this change"
+    ).advising(Referral("to see how to apply or discard the file"))
   }
 
   /// Returns the links with new addresses if the first step of the change removes them.
@@ -152,9 +156,8 @@ public enum Preflight {
     return Finding(
       check: .links,
       message: "\(list(names)) \(names.count > 1 ? "are" : "is") not connected",
-      risk: "a node is cut off if the change disturbs its remaining links",
-      advice: "to find the cause: "
-        + "\(configuration.nodes(in: Set(down.map(\.peer))).doctorCommand)")
+      risk: "a node is cut off if the change disturbs its remaining links"
+    ).advising(.cause(on: configuration.nodes(in: Set(down.map(\.peer))).nameForDoctor))
   }
 }
 
@@ -169,6 +172,17 @@ extension Objection {
       id: finding.check.rawValue, message: finding.message, advice: finding.advice ?? "",
       isForcible: finding.isForcible)
     risk = finding.risk
+    referral = finding.referral
+  }
+}
+
+extension Preflight.Finding {
+  /// Returns this finding with the advice to run `doctor`, in place of any other.
+  func advising(_ referral: Referral) -> Preflight.Finding {
+    var finding = self
+    finding.advice = referral.text
+    finding.referral = referral.target
+    return finding
   }
 }
 
@@ -208,10 +222,10 @@ extension [Node] {
   ///
   /// For one node the command names that node; for several it checks all nodes.
   package var doctorCommand: ShellCommand {
-    let name = count == 1 ? first?.nameOrID : nil
-    return ShellCommandPrefix.here.line(
-      name.map { "corosync-edit doctor \($0)" } ?? "corosync-edit doctor")
+    ShellCommandPrefix.here.line(Referral.diagnosis(of: nameForDoctor))
   }
+
+  fileprivate var nameForDoctor: String? { count == 1 ? first?.nameOrID : nil }
 }
 
 extension Node {

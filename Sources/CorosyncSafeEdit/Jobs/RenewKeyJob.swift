@@ -207,7 +207,7 @@ extension RenewKeyJob {
     if let quorum = state.quorum, !quorum.isQuorate, !forced.contains(.quorum) {
       throw .impossible(
         "the cluster is not quorate, and other nodes may use a different key",
-        instead: "to find the cause: \(here: "corosync-edit doctor")")
+        instead: Referral.cause.text)
     }
     guard live.totem.transport == .knet else {
       throw .impossible(

@@ -19,8 +19,8 @@ extension SeparationFacts {
   /// `isWritable` is true if the cluster can still change the node's `/etc/pve`.
   func objections(leaving others: [String], isWritable: Bool) -> [Objection] {
     if let absence = pmxcfs?.absence, [.dead, .stopped].contains(absence) {
-      let advice = "to find out if it can be restarted now: \(here: "corosync-edit doctor")"
-      return [Objection(message: absence.message, advice: advice)]
+      let referral = Referral("to find out if it can be restarted now")
+      return [Objection(message: absence.message, referral: referral)]
     }
     var objections = readFailures.map { failure in
       Objection(WorkloadsUnknownHazard.hazard(readFailure: failure))

@@ -31,7 +31,7 @@ struct DiffReport {
     var subject = HazardSubject(
       from: old.configuration, to: new.configuration, cluster: cluster,
       host: host.facts(for: new.configuration), options: RuleOptions(resolver: host.resolver))
-    subject.runningDeviceTimeout = host.runningDeviceTimeout(for: subject)
+    host.addRunningDevice(to: &subject)
     return subject
   }
 

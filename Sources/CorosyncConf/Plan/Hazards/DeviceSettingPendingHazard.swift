@@ -9,7 +9,8 @@ enum DeviceSettingPendingHazard: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     guard let old = subject.old.quorum.netDevice?.net, let new = subject.new.quorum.netDevice?.net,
-      subject.old.nodes.count > 1, subject.cluster?.quorum?.device != .missing
+      subject.old.nodes.count > 1, subject.cluster?.quorum?.device != .missing,
+      !subject.deviceRunsNewSettings
     else { return [] }
     let twoVotes = "both halves of a split could get a vote"
     let noVote = "corosync-qnetd would refuse that node"
@@ -30,5 +31,12 @@ enum DeviceSettingPendingHazard: HazardRule {
 
   private static func tieBreaker(of net: QuorumDeviceNet) -> String {
     net.tieBreaker?.value ?? "lowest"
+  }
+}
+
+extension HazardSubject {
+  /// True if the hazards depend on the settings with which corosync-qdevice runs.
+  package var dependsOnRunningDevice: Bool {
+    mayLowerDeviceTimeout || !DeviceSettingPendingHazard.hazards(of: self).isEmpty
   }
 }

@@ -37,7 +37,7 @@ enum DeviceTimeoutLoweredHazard: HazardRule {
 
 extension HazardSubject {
   /// True if the change adds a quorum device, or gives it a shorter timeout.
-  package var mayLowerDeviceTimeout: Bool {
+  var mayLowerDeviceTimeout: Bool {
     guard let after = new.quorum.device else { return false }
     guard let before = old.quorum.device else { return true }
     return after.effectiveTimeout < before.effectiveTimeout

@@ -20,11 +20,13 @@ enum LinkAddressChangedHazard: HazardRule {
         if old == address.value, let used = subject.cluster?.address(of: id, on: link),
           let resolved = subject.new.address(of: old, subject.options.resolver)
         {
-          return hazard(
+          var outdated = hazard(
             "host name \"\(redacted(old))\" of \(node.quotedMention) resolves to "
               + "\(resolved), but corosync uses \(used) on link \(link), so it refuses every reload",
             advice: "for the command that settles this: \(command: "corosync-edit doctor")",
             at: address.range)
+          outdated.refersToDoctor = true
+          return outdated
         }
         let change =
           if old == address.value {

@@ -102,7 +102,7 @@ final class FilesOfAllNodes: FilesToChange, UsesEditContext {
     try checkOnEachNode(edit)
     let links = try LinkPreflight(of: edit, context)?.run(on: .members(group))
     return NodeChecks(
-      nodes: nodes, warnings: links?.warnings ?? [],
+      nodes: nodes, problems: links?.problems ?? [],
       notes: (links?.notes ?? []) + notesOnGuardsAtBoot, risks: links?.risks ?? [],
       newLinks: links?.links ?? [])
   }

@@ -56,7 +56,7 @@ struct ForcedConfirmation: ReadsLocalNode {
         Objection(
           id: Preflight.Check.quorum.rawValue,
           message: "only a quorate partition can confirm a change without its offline nodes",
-          advice: "to find the cause: \(here: "corosync-edit doctor")")
+          referral: .cause)
       ]
     }
     let new = configuration(try rethrowing(store.journal.content(.new, of: entry)))

@@ -44,26 +44,27 @@ struct OfflineNodesOfChange {
   /// Returns the objection to other changes, with the commands that close this one.
   func objection(in live: Configuration, _ state: ClusterState?, _ host: HostReader?) -> Objection {
     let names = nodes.sorted().map(live.label(of:))
-    return Objection(
-      id: Preflight.Check.members.rawValue,
-      message: "change \(entry) is still open, because \(notMembers(names))",
-      advice: "bring \(list(names)) back" + alternative(in: live, state, host))
+    let id = Preflight.Check.members.rawValue
+    let message = "change \(entry) is still open, because \(notMembers(names))"
+    let bringBack = "bring \(list(names)) back, or "
+    guard let way = wayToContinue(in: live, state, host) else {
+      let referral = Referral("to regain quorum").after(bringBack)
+      return Objection(id: id, message: message, referral: referral)
+    }
+    return Objection(id: id, message: message, advice: bringBack + way)
   }
 
-  /// Returns the end of the advice: how to go on without the nodes, if that is known to be possible.
-  private func alternative(in live: Configuration, _ state: ClusterState?, _ host: HostReader?)
-    -> String
+  /// Returns the advice on going on without the nodes; nil unless that is known to be possible.
+  private func wayToContinue(in live: Configuration, _ state: ClusterState?, _ host: HostReader?)
+    -> String?
   {
     let recover: ShellCommand = "corosync-edit recover --force members"
-    let diagnosis = ", or to regain quorum: \(here: "corosync-edit doctor")"
     guard awaitsQuorum(state), let state else {
       let isNextStepRefused = isStepOfSeries && state?.quorum?.isQuorate == false
-      return isNextStepRefused ? diagnosis : ", or continue anyway: \(here: recover)"
+      return isNextStepRefused ? nil : "continue anyway: \(here: recover)"
     }
-    guard let rescue = ExpectedVotesPreflight.advice(for: state, live, host) else {
-      return diagnosis
-    }
+    guard let rescue = ExpectedVotesPreflight.advice(for: state, live, host) else { return nil }
     let commands = ShellCommand(inOrder: [rescue.command, recover])
-    return ", or continue \(rescue.condition): \(here: commands)"
+    return "continue \(rescue.condition): \(here: commands)"
   }
 }

@@ -44,7 +44,7 @@ extension Objection {
     self.init(
       id: RuleID.linkAddressChanged.rawValue,
       message: "\(name.discrepancy) on link \(name.link), so \(consequence)",
-      advice: "for the command that settles this: \(here: "corosync-edit doctor")")
+      referral: Referral("for the command that settles this"))
   }
 }
 

@@ -7,11 +7,21 @@ import CorosyncStore
 struct LinkPreflight: UsesEditContext {
   struct Findings {
     var links: [LinkReport] = []
-    var warnings: [String] = []
+
+    /// What the tests of the links have found, one clause each.
+    var ofTests: [String] = []
+    var weaknesses: [LinkWeakness] = []
 
     /// The objections of the ``LinkRisks``, on which the caller decides.
     var risks: [Objection] = []
     var notes: [String] = []
+
+    var problems: [NodeChecks.Problem] {
+      ofTests.map { NodeChecks.Problem(message: $0) }
+        + weaknesses.map { NodeChecks.Problem(message: $0.message, range: $0.range) }
+    }
+
+    var warnings: [String] { problems.map(\.message) }
   }
 
   private typealias Endpoints = [NodeID: [LinkEndpoint]]
@@ -117,7 +127,9 @@ struct LinkPreflight: UsesEditContext {
     let none = RehearsalResults()
     var warnings = try probes?.run(on: nodes, after: none, endpoints: endpoints).warnings ?? []
     warnings += try mtuCheck?.run(on: nodes, after: none) ?? []
-    guard let links else { return Findings(warnings: warnings + weaknesses(of: endpoints)) }
+    guard let links else {
+      return Findings(ofTests: warnings, weaknesses: weaknesses(of: endpoints))
+    }
     let ports = links.paths.map { "\($0.link.port)" }.uniqued()
     if !ports.isEmpty {
       warnings.append(
@@ -168,19 +180,17 @@ struct LinkPreflight: UsesEditContext {
     after warnings: [String]
   ) -> Findings {
     // A repair reports the links itself, and includes the nodes outside of this partition.
-    if role.isPartOfRepair { return Findings(warnings: warnings) }
+    if role.isPartOfRepair { return Findings(ofTests: warnings) }
     return Findings(
       links: LinkReport.all(of: links, in: file, endpoints, results),
-      warnings: warnings + weaknesses(of: endpoints))
+      ofTests: warnings, weaknesses: weaknesses(of: endpoints))
   }
 
-  /// Returns warnings about links that work now, but may not survive a cut cable or a reboot.
-  private func weaknesses(of endpoints: Endpoints) -> [String] {
+  private func weaknesses(of endpoints: Endpoints) -> [LinkWeakness] {
     // The addresses of temporary links need not last.
     let lasting = links.map { links in links.started.filter(links.final.contains) } ?? []
     return LinkWeakness.all(
-      of: endpoints, in: file, isOfProxmox: store.isOfProxmox, addressesOn: lasting.map(\.number)
-    ).map(\.message)
+      of: endpoints, in: file, isOfProxmox: store.isOfProxmox, addressesOn: lasting.map(\.number))
   }
 }
 

@@ -60,9 +60,6 @@ package struct LinkReport: Sendable {
   /// True if all members have reached each other on the link's own port.
   var isRehearsed = false
   package let ends: [End]
-
-  /// The nodes that a move seems to have forgotten.
-  var strays: [HalfMovedLink.Stray] = []
 }
 
 extension LinkReport {
@@ -88,19 +85,8 @@ extension LinkReport {
       return LinkReport(
         number: link.number, port: Int(link.port), isTemporary: !links.final.contains(link),
         isRehearsed: !pathsOfLink.isEmpty && areAllAnswered,
-        ends: ends, strays: HalfMovedLink(link.number, of: endpoints, in: file)?.strays ?? [])
+        ends: ends)
     }
-  }
-}
-
-extension PreparedEdit {
-  /// Returns the address in the new file that a warning of the checks is about; nil for others.
-  func place(ofWarning message: String) -> Range<Int>? {
-    for link in checks.newLinks where !link.isTemporary {
-      guard let stray = link.strays.first(where: { $0.message == message }) else { continue }
-      return candidate.node(stray.node)?.addresses[link.number]?.range
-    }
-    return nil
   }
 }
 

@@ -146,7 +146,8 @@ struct ReloadWithoutChange: UsesEditContext {
     warnings += try checkMachines(
       for: edit, loading: configuration, over: loaded, from: before.localNode)
     let links = try risksOfLinks(in: edit)
-    edit.checks = NodeChecks(warnings: warnings, notes: links.notes, risks: links.risks)
+    edit.checks = NodeChecks(notes: links.notes, risks: links.risks)
+    edit.checks.warn(warnings)
     edit.pendingKeys = context.restartForecast.keys(after: edit)
     let isNew = runningFile?.isNew(configuration) == true
     return Checked(edit: edit, replaced: isNew ? runningFile?.configuration : nil)
@@ -182,7 +183,7 @@ struct ReloadWithoutChange: UsesEditContext {
   ) throws(SafeEditError) {
     let copies = context.copies()
     if let fault = try copies.ownFault(besides: file) {
-      throw .impossible(fault.reason, instead: fault.advice)
+      throw .impossible(fault.reason, instead: fault.advice.text)
     }
     let others = state.joinedIDs.subtracting([state.localNode])
     let different = copies.faultsOfOthers(besides: file, of: others).faults.map { fault in

@@ -35,21 +35,21 @@ struct OneFile: FilesToChange, UsesEditContext {
     // take, another program could change the file first again.
     var checks = NodeChecks()
     if isRepeated { return checks }
-    checks.warnings = try context.otherNodesPreflight.check(edit)
-    checks.warnings += try context.memberHostCheck.check(edit)
+    checks.warn(try context.otherNodesPreflight.check(edit))
+    checks.warn(try context.memberHostCheck.check(edit))
     if let node = edit.state?.localNode, let machine = localNode.setup.machine,
       let findings = try LinkPreflight(of: edit, context)?.run(on: .thisNode(node, machine))
     {
       checks.newLinks = findings.links
       checks.risks = findings.risks
       checks.notes = findings.notes
-      checks.warnings += findings.warnings
+      checks.problems += findings.problems
     }
     // The last check is for a new change of the file of a stopped corosync, and not for a copy of
     // another node's file.
     if case .copy = request.content { return checks }
     guard let reach = context.reachOfStoppedNode else { return checks }
-    checks.warnings += try StoppedNodeCheck(reach: reach).check(edit)
+    checks.warn(try StoppedNodeCheck(reach: reach).check(edit))
     return checks
   }
 

@@ -68,7 +68,7 @@ struct ChangePlan {
   /// Returns the plan with more problems that don't stop it, one clause each.
   func warning(_ warnings: [String]) -> ChangePlan {
     var plan = self
-    plan.checks.warnings += warnings
+    plan.checks.warn(warnings)
     return plan
   }
 
@@ -77,7 +77,6 @@ struct ChangePlan {
     with presentation: PreparedEdit.Presentation?, confirmWithin seconds: Int?
   ) {
     edit.checks = checks
-    edit.checks.warnings = checks.warnings.uniqued()
     edit.presentation = presentation
     edit.secondsToConfirm = seconds
   }
@@ -121,7 +120,7 @@ extension ChangePlan {
     throws(SafeEditError)
   {
     self = try Self.choose(situation, methods, options)
-    checks.warnings = situation.warnings + (changesFile ? edit.warningsOfSingleReload : [])
+    checks.warn(situation.warnings + (changesFile ? edit.warningsOfSingleReload : []))
     // A job stops the nodes that it removes.
     if case .command = options.perChange.role, !phases.contains(.stopAll) {
       try WritePreflight.refuseToDropMulticastMember(edit)

@@ -96,8 +96,8 @@ struct ObservedMembers: UsesEditContext {
     // This comes first, because slow lookups also hold up the nodes' own checks.
     let ofLookups = try checkNameLookups(for: plan, loading: contents)
     var checks = try commit.check(edit, on: files)
-    let ofQuorum = QuorumDip.warnings(through: [edit.live] + contents, in: edit.state)
-    checks.warnings = plan.checks.warnings + ofLookups + checks.warnings + ofQuorum
+    checks.problems = plan.warning(ofLookups).checks.problems + checks.problems
+    checks.warn(QuorumDip.warnings(through: [edit.live] + contents, in: edit.state))
     return checks
   }
 

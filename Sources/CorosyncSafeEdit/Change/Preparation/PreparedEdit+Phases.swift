@@ -14,11 +14,19 @@ package struct HandEdits: Sendable {
 
 /// What the nodes have found when they checked a change.
 package struct NodeChecks: Sendable {
+  struct Problem: Sendable {
+    /// The problem, as one clause.
+    let message: String
+
+    /// The address in the new file that it is about; nil if it is about no single one.
+    var range: Range<Int>?
+  }
+
   /// The names of the nodes that each get the file; empty for a single file.
   var nodes: [String] = []
 
-  /// The problems that don't stop the change, one clause each.
-  package internal(set) var warnings: [String] = []
+  /// The problems that don't stop the change.
+  var problems: [Problem] = []
 
   /// The facts about the nodes that are worth knowing, one clause each.
   var notes: [String] = []
@@ -31,6 +39,11 @@ package struct NodeChecks: Sendable {
 
   /// The daemons that a repair stops and starts to bring renumbered nodes back.
   var daemonsOfRejoin: [DaemonEffect] = []
+
+  /// The messages of the ``problems``, each once.
+  package var warnings: [String] { problems.map(\.message).uniqued() }
+
+  mutating func warn(_ messages: [String]) { problems += messages.map { Problem(message: $0) } }
 }
 
 extension PreparedEdit {

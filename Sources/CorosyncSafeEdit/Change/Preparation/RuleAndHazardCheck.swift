@@ -44,9 +44,9 @@ struct RuleAndHazardCheck: ReadsLocalNode {
     subject.disputedNodes = disputedNodes
     subject.setsKeysByPath = setsKeysByPath
     if hostOfDaemon != nil, subject.changesVoting { subject.started = fileAtStart() }
-    subject.runningDeviceTimeout = hostOfDaemon?.runningDeviceTimeout(for: subject)
+    hostOfDaemon?.addRunningDevice(to: &subject)
     subject.changesOnlySharedFile = store.backend.distributes && !members.changesAllNodes(state)
-    let plan = plan(of: subject)
+    let plan = Plan(subject, rules: hazardRules)
     let needsQuorum = isWritten && store.backend.distributes
     let preflight = failedChecks(
       of: subject.cluster, from: live, to: candidate, needsQuorum: needsQuorum)
@@ -65,15 +65,6 @@ struct RuleAndHazardCheck: ReadsLocalNode {
       addedLine: addedLine, newFindings: new,
       oldFindings: old, plan: plan, preflight: preflight, state: state, objections: objections,
       stoppedNodes: perChange.checks.stoppedNodes)
-  }
-
-  /// Returns the plan of a change, which may only take back settings that the device has never read.
-  private func plan(of subject: HazardSubject) -> Plan {
-    let plan = Plan(subject, rules: hazardRules)
-    guard plan.hazards.contains(where: { $0.id == .deviceSettingPending }),
-      let device = hostOfDaemon?.deviceStatus(), subject.new.keysDiffering(from: device).isEmpty
-    else { return plan }
-    return Plan(subject, rules: hazardRules.without([.deviceSettingPending]))
   }
 
   /// Returns the checks that the running cluster fails, even overridden ones; empty without one.
@@ -149,11 +140,8 @@ struct RuleAndHazardCheck: ReadsLocalNode {
   private func advisingToLoad(
     _ finding: Preflight.Finding, _ live: Configuration
   ) -> Preflight.Finding {
-    var finding = finding
-    if let fault = try? copies.ownFault(besides: live) {
-      finding.advice = fault.advice
-    }
-    return finding
+    guard let fault = try? copies.ownFault(besides: live) else { return finding }
+    return finding.advising(fault.advice)
   }
 
   /// The reader of the daemon's machine; nil if no running daemon uses the file, or without

@@ -24,9 +24,9 @@ struct EditRemarks {
     }
     if let warning = edit.plan.quorum.warning, !edit.isForNextStart { plan.warn([warning]) }
     plan.warn(edit.handEdits.rebuildWarnings + edit.delivery.warnings)
-    plan.warnings += edit.checks.warnings.map { message in
-      let range = isOwnText ? edit.place(ofWarning: message) : nil
-      return ShownPlan.Warning(message, at: range.map(findingText.place))
+    plan.warnings += edit.checks.problems.uniqued(on: \.message).map { problem in
+      let range = isOwnText ? problem.range : nil
+      return ShownPlan.Warning(problem.message, at: range.map(findingText.place))
     }
     return plan
   }

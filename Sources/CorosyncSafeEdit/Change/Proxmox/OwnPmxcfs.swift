@@ -29,6 +29,6 @@ extension Objection {
   static var pmxcfsNotJoined: Objection {
     Objection(
       message: "\(PmxcfsState.Absence.notJoined.message), so /etc/pve is read-only",
-      advice: "to find the cause: \(here: "corosync-edit doctor")")
+      referral: .cause)
   }
 }

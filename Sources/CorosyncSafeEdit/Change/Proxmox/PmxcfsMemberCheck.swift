@@ -53,7 +53,8 @@ struct PmxcfsMemberCheck: ReadsLocalNode {
     to fault: PmxcfsOfMembers.Fault, on member: Node, worksHere: Bool, working: Node?
   ) -> Objection {
     // Only `doctor` knows if a restart of pmxcfs is safe: see `CureOrder`.
-    var advice = "to find the cause: \(here: "corosync-edit doctor")"
+    var advice = Referral.cause.text
+    var referral: Referral.Target? = .diagnosis
     let message: String
     switch fault {
     case .dead: message = PmxcfsState.Absence.dead.message
@@ -61,10 +62,12 @@ struct PmxcfsMemberCheck: ReadsLocalNode {
     case .machineHangs(let node):
       message = node.failure
       advice = node.solution
+      referral = nil
     }
     if !worksHere, let working { advice = "\(wayOut(on: working)); \(advice)" }
     var objection = Objection(
       node: member.label, id: name, message: message, advice: advice, isForcible: worksHere)
+    objection.referral = referral
     if worksHere, let working {
       objection.risk =
         "pmxcfs works on \(escaped(working.label)), but \(escaped(member.label)) may not get the "

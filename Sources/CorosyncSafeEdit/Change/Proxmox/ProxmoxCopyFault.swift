@@ -6,8 +6,7 @@ struct ProxmoxCopyFault {
   /// The problem, as one clause.
   let reason: String
 
-  /// The solution, as one clause.
-  let advice: String
+  let advice: Referral
 
   /// The `config_version` that Proxmox VE finds in the copy; 0 if it finds none.
   let version: UInt64
@@ -22,5 +21,5 @@ struct ProxmoxCopyFault {
   /// True if the copy has at least the `config_version` of the shared file, and so never came from it.
   var isEdited = false
 
-  var message: String { "\(reason); \(advice)" }
+  var message: String { "\(reason); \(advice.text)" }
 }

@@ -102,7 +102,7 @@ struct ProxmoxFileCopies: ReadsLocalNode {
     guard let copy else {
       return ProxmoxCopyFault(
         node: node, reason: "\(name) is missing, and corosync can't start without it",
-        advice: "to recreate it: \(here: "corosync-edit doctor --fix")", version: 0,
+        advice: Referral("to recreate it", to: .repair), version: 0,
         copy: nil)
     }
     let version = ProxmoxVersion(firstIn: copy)?.value ?? 0
@@ -120,7 +120,7 @@ struct ProxmoxFileCopies: ReadsLocalNode {
       }
     return ProxmoxCopyFault(
       node: node, reason: "\(name) \(difference)\(startFault)",
-      advice: "to repair: \(here: "corosync-edit doctor --fix")",
+      advice: Referral("to repair", to: .repair),
       version: version, copy: copy, isNewer: isNewer, isEdited: version >= shared)
   }
 

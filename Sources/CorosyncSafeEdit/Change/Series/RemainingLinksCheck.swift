@@ -79,7 +79,12 @@ struct RemainingLinksCheck: UsesEditContext {
       // Its warnings are no reason to wait.
       _ = try preflight?.run(on: .members(group))
     } catch {
-      throw .objected(error.reasons.map { Objection(message: $0.description, advice: $0.advice) })
+      let objections = error.reasons.map { reason in
+        var objection = Objection(message: reason.description, advice: reason.advice)
+        objection.referral = reason.referral
+        return objection
+      }
+      throw .objected(objections)
     }
   }
 }

@@ -58,6 +58,9 @@ package struct UnloadedEdit: Sendable {
   /// The command that discards the edit; nil until ``UnloadedEditAdvisor`` has found it.
   package internal(set) var discard: ShellCommand?
 
+  /// True if that command is a repair, because no node has the running file.
+  var isDiscardedByRepair = false
+
   /// The effect of overriding the edit as an obstacle; nil if the change would still be refused.
   package internal(set) var effectOfForce: EffectOfForce?
 
@@ -120,6 +123,7 @@ package struct UnloadedEdit: Sendable {
       check: .version, message: summary,
       risk: effectOfForce == .discards
         ? "the edit is saved and replaced" : "the edit takes effect along with this change",
-      advice: advice.joined(separator: "; "), isForcible: effectOfForce != nil)
+      advice: advice.joined(separator: "; "), isForcible: effectOfForce != nil,
+      referral: isDiscardedByRepair ? .repair : nil)
   }
 }

@@ -14,6 +14,7 @@ struct UnloadedEditAdvisor: UsesEditContext {
     var edit = edit
     edit.verdict = verdict(on: edit)
     edit.discard = prefixed(discardCommand)
+    edit.isDiscardedByRepair = discardCommand == Referral.Target.repair.command
     return edit
   }
 
@@ -139,7 +140,8 @@ struct UnloadedEditAdvisor: UsesEditContext {
 
   private var discardCommand: ShellCommand {
     if running.incomplete != nil { return Reconstruction.completion }
-    return running.holder.map { "corosync-edit sync --from \($0)" } ?? "corosync-edit doctor --fix"
+    return running.holder.map { "corosync-edit sync --from \($0)" }
+      ?? Referral.Target.repair.command
   }
 
   /// Adds `--here` to a command if the user has given that option.

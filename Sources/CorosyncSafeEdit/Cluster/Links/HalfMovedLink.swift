@@ -8,14 +8,13 @@ import CorosyncConf
 struct HalfMovedLink {
   /// A node in the subnet that fewer nodes use.
   struct Stray: Sendable {
-    let node: NodeID
     let label: String
 
     /// The finding as one clause, without the node.
     let text: String
 
-    /// The finding as a warning of the plan.
-    var message: String { LinkWeakness(kind: .halfMoved, nodes: [label], text: text).message }
+    /// The node's address in the file.
+    let range: Range<Int>?
   }
 
   private typealias End = (node: NodeID, endpoint: LinkEndpoint)
@@ -44,11 +43,11 @@ struct HalfMovedLink {
       guard let near = endpoint.routes[usual[0].node.rawValue]?.otherSubnet else { return nil }
       let interfaces = list((endpoint.interfaces + [near.interface]).map { escaped($0) })
       return Stray(
-        node: node, label: file.node(node)?.label ?? "\(node)",
+        label: file.node(node)?.label ?? "\(node)",
         text:
           "\(escaped(endpoint.address)) is in another subnet than link \(link) of \(others), so "
-          + "the link needs both \(interfaces); its address in \(subnet) is \(escaped(near.address))"
-      )
+          + "the link needs both \(interfaces); its address in \(subnet) is \(escaped(near.address))",
+        range: file.node(node)?.addresses[link]?.range)
     }
   }
 

@@ -21,6 +21,9 @@ struct LinkWeakness: Hashable {
   /// The weakness as one clause, without the nodes.
   let text: String
 
+  /// The address in the file that causes the weakness; nil if no single one does.
+  var range: Range<Int>?
+
   var message: String { "\(list(nodes.map { escaped($0) })): \(text)" }
 
   /// Returns the weaknesses of the links of a file; nodes with the same one share an entry.
@@ -39,7 +42,9 @@ struct LinkWeakness: Hashable {
         let routes = RoutesOfNode(own, in: file)
         let texts: [String]
         switch kind {
-        case .halfMoved: texts = strays.filter { $0.label == label }.map(\.text)
+        case .halfMoved:
+          return strays.filter { $0.label == label }
+            .map { Observation(node: label, text: $0.text, range: $0.range) }
         case .sharedNIC: texts = routes.sharedNICs
         case .discouragedBond: texts = isOfProxmox ? routes.discouragedBonds : []
         case .degradedBond: texts = routes.degradedBonds
@@ -59,7 +64,8 @@ struct LinkWeakness: Hashable {
     return observations.uniqued(on: \.text).map { first in
       let nodes = byText[first.text, default: []].map(\.node)
       let specific = nodes.count == 1 ? first.textForOneNode : nil
-      return LinkWeakness(kind: kind, nodes: nodes, text: specific ?? first.text)
+      return LinkWeakness(
+        kind: kind, nodes: nodes, text: specific ?? first.text, range: first.range)
     }
   }
 }
@@ -73,6 +79,9 @@ private struct Observation {
 
   /// The words with the node's own address; nil if they would be the same.
   var textForOneNode: String?
+
+  /// The node's address in the file, if the text is about it.
+  var range: Range<Int>?
 }
 
 extension Observation {

@@ -206,7 +206,7 @@ package struct Cause: Sendable, Hashable {
 }
 
 extension Cause {
-  static let repair: ShellCommand = "corosync-edit doctor --fix"
+  static let repair = Referral.Target.repair.command
 
   static let waitForGuards =
     "the running nodes are still ending a change; ask again in a few minutes"

@@ -42,7 +42,7 @@ extension NextStepChooser {
     if isUsualWayOpen { return usual }
 
     // The listed faults say more about an outage than the refusal does.
-    let obstacles = hasOutage ? [] : forecast.onward.obstacles.withoutAdvice(toRun: Self.doctor)
+    let obstacles = hasOutage ? [] : forecast.onward.obstacles.map(withoutReferral)
     let steps = alternatives(among: ways, forecast)
     return steps.isEmpty
       ? .heldBack(obstacles) : .replaceable(obstacles, by: steps, solving: unfinished)
@@ -72,7 +72,7 @@ extension NextStepChooser {
     guard hasSteps else { return [] }
     let steps = ways.map { way in
       var way = way
-      way.overrides = way.overrides.withoutAdvice(toRun: Self.doctor)
+      way.overrides = way.overrides.map(withoutReferral)
       let step = AdvisedStep(way, suffix: way.action == .undoSteps ? " instead" : " anyway")
       return way.overrides.isEmpty ? step : step.leavingBehind(deadNodes)
     }
@@ -82,7 +82,9 @@ extension NextStepChooser {
   }
 
   /// A refused `recover` points to `doctor`, which must not point to itself.
-  private static let doctor: ShellCommand = "corosync-edit doctor"
+  private func withoutReferral(_ objection: Objection) -> Objection {
+    objection.referral == nil ? objection : objection.withoutAdvice
+  }
 }
 
 extension Diagnosis {

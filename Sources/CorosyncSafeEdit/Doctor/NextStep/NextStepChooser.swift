@@ -56,7 +56,8 @@ struct NextStepChooser {
       }
     }
     // A refused move may point to a repair, which is not advised unless it is the next step.
-    let action = NextStep.Action.byHand(obstacles: obstacles.withoutAdvice(toRun: Cause.repair))
+    let action = NextStep.Action.byHand(
+      obstacles: obstacles.map { $0.referral == .repair ? $0.withoutAdvice : $0 })
     let needsOnlyTime = faults.allSatisfy { $0.cause.cure == .wait }
     return addingStepsForLoss(to: NextStep(action: action, needsOnlyTime: needsOnlyTime))
   }

@@ -164,7 +164,7 @@ struct RenumberedNodes {
       let canBeRepaired = !machine.links(in: base).isEmpty
       throw Objection(
         message: "its key file is missing, or differs from this node's",
-        advice: "to correct that: \(here: canBeRepaired ? Cause.repair : "corosync-edit doctor")")
+        referral: Referral("to correct that", to: canBeRepaired ? .repair : .diagnosis))
     }
     guard let id = node.id?.value, let file = machine.file,
       machine.hasFiles(of: id, in: base, key: key)

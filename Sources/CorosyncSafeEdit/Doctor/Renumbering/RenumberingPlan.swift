@@ -67,7 +67,7 @@ struct RenumberingPlan {
     }
     guard objections.isEmpty else {
       let end = Objection(
-        message: "the move can't go on", advice: "to give it up: \(here: Cause.repair)")
+        message: "the move can't go on", referral: Referral("to give it up", to: .repair))
       throw .objected(objections + (isResumed ? [end] : []))
     }
     if let objection = choice.objection { throw .objected([objection]) }

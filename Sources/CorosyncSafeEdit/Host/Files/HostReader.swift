@@ -69,11 +69,13 @@ extension HostReader {
     return facts
   }
 
-  /// Returns the timeout with which corosync-qdevice runs; nil if it is unknown.
+  /// Adds the settings with which corosync-qdevice runs to a change, if they are known.
   ///
-  /// Asking starts a program, so the result is also nil for a change to which it does not matter.
-  package func runningDeviceTimeout(for subject: HazardSubject) -> UInt32? {
-    subject.mayLowerDeviceTimeout ? deviceStatus()?.timeout : nil
+  /// Asking starts a program, so that is done only for a change to which they matter.
+  package func addRunningDevice(to subject: inout HazardSubject) {
+    guard subject.dependsOnRunningDevice, let device = deviceStatus() else { return }
+    subject.runningDeviceTimeout = device.timeout
+    subject.deviceRunsNewSettings = subject.new.keysDiffering(from: device).isEmpty
   }
 
   /// Returns the state of Pacemaker; nil unless this machine uses it for the cluster in a file.

@@ -82,7 +82,7 @@ struct ObservedRenumbering: UsesEditContext {
     throw .objected([
       Objection(
         message: "the cluster has changed during the checks",
-        advice: "to see its state: \(here: "corosync-edit doctor")")
+        referral: Referral("to see its state"))
     ])
   }
 
@@ -336,7 +336,7 @@ extension PreparedRepair {
     return [
       Objection(
         message: "corosync can't be restarted safely on \(list(labels.map { escaped($0) }))",
-        advice: "to find out why: \(here: "corosync-edit doctor")")
+        referral: Referral("to find out why"))
     ]
   }
 }

@@ -38,7 +38,7 @@ struct RenumberedPathCheck {
     }
     let weaknesses = LinkWeakness.all(
       of: endpoints, in: file, isOfProxmox: isOfProxmox, addressesOn: renumbering.links)
-    return LinkPreflight.Findings(links: links, warnings: untestedPorts + weaknesses.map(\.message))
+    return LinkPreflight.Findings(links: links, ofTests: untestedPorts, weaknesses: weaknesses)
   }
 
   /// Only members take part in a rehearsal.

@@ -24,7 +24,7 @@ extension Diagnosis {
   }
 
   private func shortfall(of node: Node, in file: Configuration) -> Cause? {
-    let advice = "to find the cause: \(here: "corosync-edit doctor")"
+    let advice = Referral.cause.text
     guard let machine = survey[node.label] else {
       return Cause(kind: .notAsked, message: "it could not be checked", advice: advice)
     }

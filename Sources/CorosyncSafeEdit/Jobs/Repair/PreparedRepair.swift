@@ -89,7 +89,7 @@ package struct PreparedRepair {
     throw .objected([
       Objection(
         message: question.reason,
-        advice: "to choose a \(question.subject.rawValue): \(here: "corosync-edit doctor --fix")")
+        referral: Referral("to choose a \(question.subject.rawValue)", to: .repair))
     ])
   }
 

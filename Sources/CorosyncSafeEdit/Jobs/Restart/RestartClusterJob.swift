@@ -127,7 +127,7 @@ struct RestartClusterJob: Job {
       Objection(
         message: "\(list(names)) \(names.count == 1 ? "was" : "were") left out, and can't join "
           + "without the new file",
-        advice: "for the next step: \(here: "corosync-edit doctor")")
+        referral: Referral("for the next step"))
     ]
   }
 

@@ -175,14 +175,17 @@ struct RestartPreflight {
     func object(_ message: String, _ advice: String) {
       objections.append(Objection(node: machine.name, message: message, advice: advice))
     }
-    let doctor = "to find the cause: \(here: "corosync-edit doctor \(machine.name)")"
+    func refer(_ message: String) {
+      let referral = Referral.cause(on: machine.name)
+      objections.append(Objection(node: machine.name, message: message, referral: referral))
+    }
     let lacksKey = needsKey && state.keys.isEmpty
     if let unreadable = state.unreadableFile {
       object(unreadable.message, unreadable.advice)
     } else if state.bytes != live.document.bytes {
-      object("it has a different file from this node", doctor)
+      refer("it has a different file from this node")
     } else if lacksKey || state.keys != ownKeys {
-      object("its key file is missing, or differs from this node's", doctor)
+      refer("its key file is missing, or differs from this node's")
     }
     if !state[.corosync].isRunning {
       object("its corosync was not started as a service", "stop it there, and start the service")

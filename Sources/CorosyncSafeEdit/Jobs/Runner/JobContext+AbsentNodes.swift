@@ -33,7 +33,7 @@ extension JobContext {
       if recipients == [] { return [] }
       let warning = Objection(
         message: "corosync does not respond, so offline nodes were not given the members' file",
-        advice: "check all nodes: \(here: "corosync-edit doctor")")
+        referral: Referral("check all nodes"))
       return [warning]
     }
     let supplied = supplier.supply(recipients)

@@ -58,7 +58,7 @@ struct MemberViews: Equatable {
   fileprivate static func objection(_ check: Preflight.Check, _ message: String) -> Objection {
     Objection(
       id: check.rawValue, message: message,
-      advice: "to find the cause: \(here: "corosync-edit doctor")")
+      referral: .cause)
   }
 }
 

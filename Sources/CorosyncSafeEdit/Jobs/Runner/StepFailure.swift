@@ -17,6 +17,10 @@ struct StepFailure: Error {
     self.init([Objection(node: node, message: message, advice: advice)])
   }
 
+  init(_ message: String, referral: Referral) {
+    self.init([Objection(message: message, referral: referral)])
+  }
+
   init(refused error: SafeEditError) {
     self.init(error.reasons)
     refusal = error

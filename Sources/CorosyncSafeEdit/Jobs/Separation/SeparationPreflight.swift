@@ -19,7 +19,7 @@ struct SeparationPreflight {
         guard let bytes = try files.contentIfPresent(of: path) else { continue }
         return Configuration(Document(ofClusterNode: bytes))
       } catch {
-        throw StepFailure("\(error)", advice: "to find the cause: \(here: "corosync-edit doctor")")
+        throw StepFailure("\(error)", referral: .cause)
       }
     }
     return nil
@@ -91,7 +91,7 @@ struct SeparationPreflight {
     if report.isRunning, report.cluster == nil {
       throw StepFailure(
         "corosync does not respond, so it may still be a member",
-        advice: "to find the cause: \(here: "corosync-edit doctor")")
+        referral: .cause)
     }
     let members = report.cluster?.members ?? []
     guard let peer = peers.first(where: { members.contains($0.id?.value.rawValue ?? 0) }) else {

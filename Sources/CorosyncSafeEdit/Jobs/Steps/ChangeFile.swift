@@ -99,9 +99,12 @@ struct ChangeFile: JobStep {
   /// Returns an objection for each member of the job that is not in the cluster.
   func absentMembers(_ context: JobContext) throws(StepFailure) -> [Objection] {
     let (live, state) = try context.cluster()
+    let message = "it has left the cluster"
     return context.members.filter { !state.joinedIDs.contains(NodeID(rawValue: $0.id)) }.map {
-      Objection(
-        node: $0.name, message: "it has left the cluster", advice: advice($0, live, context))
+      guard let advice = adviceToSync($0, live, context) else {
+        return Objection(node: $0.name, message: message, referral: .cause(on: $0.name))
+      }
+      return Objection(node: $0.name, message: message, advice: advice)
     }
   }
 
@@ -110,16 +113,16 @@ struct ChangeFile: JobStep {
     next(after: live, through: contents.reversed()) != nil
   }
 
-  /// Returns the way to bring a member back.
-  private func advice(
+  /// Returns the way to bring back a member with an older file; nil if that is not the cause.
+  private func adviceToSync(
     _ machine: Participant, _ live: Configuration, _ context: JobContext
-  ) -> String {
+  ) -> String? {
     // If this node is the one that is cut off, stopping the member would end the others' quorum.
     let lacksQuorum = (try? context.cluster())?.state.quorum?.isQuorate == false
     guard let state = try? context.states(of: [machine]).first?.state,
       !(lacksQuorum && state.cluster?.isQuorate == true),
       needsSync(state, with: live), let thisNode = context.here, let reached = context[machine]
-    else { return "to find the cause: \(here: "corosync-edit doctor \(machine.name)")" }
+    else { return nil }
     let commands: [ShellCommand] = [
       reached.report.systemctl(.stop), "corosync-edit sync --from \(thisNode.name) --yes",
       reached.report.systemctl(.start),

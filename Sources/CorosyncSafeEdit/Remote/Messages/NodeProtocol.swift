@@ -8,7 +8,7 @@ import CorosyncStore
 /// `corosync-edit` as its agent, and the two are upgraded at different times.
 enum NodeProtocol {
   /// The version of the protocol, which increases with every change of a message.
-  static let version = 14
+  static let version = 15
 
   /// The length limit of a line in bytes, enough for two files in base64.
   static let lineLimit = 4 * ConfigurationFile.sizeLimit
