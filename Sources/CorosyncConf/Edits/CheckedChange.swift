@@ -33,13 +33,14 @@ package struct CheckedChange {
     var document = document
     // As with the commands, the layout alone does not make it a file of Proxmox VE.
     document.isOfProxmox = false
-    let edited = try document.applying(operations)
+    let index = DocumentIndex(document)
+    let edited = try index.applying(operations)
     // Like "fmt", a new layout alone needs no new version.
     if operations.allSatisfy({ $0 is FormatDocument }) {
       return edited.bytes == document.bytes ? .unchanged : .changed(edited)
     }
 
-    let old = Configuration(document)
+    let old = index.configuration
     var new = Configuration(try keepingInterfaces(in: edited, asIn: old))
     for case let set as SetKey in operations { try set.requireEffect(in: new) }
     guard new.document.bytes != document.bytes else { return .unchanged }

@@ -48,11 +48,12 @@ extension Document {
   package func attempt(_ operations: [any EditOperation], keepingVersion: Bool = false)
     throws(EditError) -> ChangeAttempt
   {
-    let document = try applying(operations)
+    let index = DocumentIndex(self)
+    let document = try index.applying(operations)
     let changed = Configuration(document)
     for case let set as SetKey in operations { try set.requireEffect(in: changed) }
     guard document.bytes != bytes else { return .unchanged }
-    let old = Configuration(self)
+    let old = index.configuration
     let subject = RuleSubject(changed, options: RuleOptions(profile: profile))
     if let mistakes = NewMistakes(in: subject, since: old, by: operations) {
       return .mistaken(mistakes)
@@ -66,8 +67,16 @@ extension Document {
 
   /// Returns the document after changes, made one after the other.
   package func applying(_ operations: [any EditOperation]) throws(EditError) -> Document {
-    var document = self
-    for operation in operations { document = try operation.apply(to: document) }
-    return document
+    try DocumentIndex(self).applying(operations)
+  }
+}
+
+extension DocumentIndex {
+  /// Like ``Document/applying(_:)``; the first change shares this index with the caller.
+  func applying(_ operations: [any EditOperation]) throws(EditError) -> Document {
+    guard let first = operations.first else { return document }
+    var changed = try first.apply(in: self)
+    for operation in operations.dropFirst() { changed = try operation.apply(to: changed) }
+    return changed
   }
 }

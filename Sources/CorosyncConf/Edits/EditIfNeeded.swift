@@ -28,7 +28,7 @@ package struct EditIfNeeded: EditOperation {
 
 extension AddLink: NonRepeatableOperation {
   package func isMade(in index: DocumentIndex) -> Bool {
-    let nodes = Configuration(index.document).nodes
+    let nodes = index.configuration.nodes
     let hasAddresses = nodes.allSatisfy { node in
       node.id.map { node.has(addresses[$0.value], on: link) } ?? false
     }
@@ -39,14 +39,14 @@ extension AddLink: NonRepeatableOperation {
 
 extension RemoveLink: NonRepeatableOperation {
   package func isMade(in index: DocumentIndex) -> Bool {
-    let configuration = Configuration(index.document)
+    let configuration = index.configuration
     return !configuration.links.contains(link) && configuration.interfaces[link] == nil
   }
 }
 
 extension AddNode: NonRepeatableOperation {
   package func isMade(in index: DocumentIndex) -> Bool {
-    Configuration(index.document).nodes.contains { node in
+    index.configuration.nodes.contains { node in
       guard node.name?.value == name else { return false }
       if let id, node.id?.value != id { return false }
       if let votes, node.voteCount != votes { return false }

@@ -26,18 +26,28 @@ extension EditOperation {
   /// sections differently from how they appear, since the right place for a change can't be found
   /// then.
   public func apply(to document: Document) throws(EditError) -> Document {
+    try apply(in: DocumentIndex(document))
+  }
+
+  /// Does the work of ``apply(to:)`` for a document that is indexed already.
+  func apply(in index: DocumentIndex) throws(EditError) -> Document {
+    let document = index.document
     if document.misopenedSection != nil || document.hidesSections {
       throw .notWellFormed(problems: max(1, document.problems.count))
     }
-    return try applied(to: document)
+    return try applied(in: index)
   }
 
   /// Does the work of ``apply(to:)`` without checking that corosync sees the sections as they are
   /// written.
   func applied(to document: Document) throws(EditError) -> Document {
-    let edits = try edits(in: DocumentIndex(document))
+    try applied(in: DocumentIndex(document))
+  }
+
+  private func applied(in index: DocumentIndex) throws(EditError) -> Document {
+    let edits = try edits(in: index)
     do {
-      return try document.edited(edits)
+      return try index.document.edited(edits)
     } catch .overlap {
       // Up to 3.1.9 the daemon reads a node with a section in it as two nodes, which share lines.
       throw .refused(

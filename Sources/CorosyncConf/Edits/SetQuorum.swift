@@ -32,7 +32,7 @@ public struct SetQuorum: EditOperation {
   /// options fit together; the lint rules check that.
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     try index.document.requireWellFormed()
-    let old = Configuration(index.document)
+    let old = index.configuration
     guard old.quorum.provider?.value == "corosync_votequorum" else {
       throw .refused(
         "votequorum is not enabled: quorum.provider is "

@@ -18,7 +18,7 @@ package struct UseKeyFile: EditOperation {
   /// Throws ``EditError`` if `totem.keyfile` no longer has the expected value, for example because
   /// somebody else has renewed the secret key.
   package func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
-    let crypto = Configuration(index.document).read(by: .udpu).totem.crypto
+    let crypto = index.configuration.read(by: .udpu).totem.crypto
     guard crypto.keyFile?.value == former else {
       throw .refused(
         "totem.keyfile was changed concurrently", instead: "another key renewal may be in progress")

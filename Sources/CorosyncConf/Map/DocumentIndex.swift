@@ -21,6 +21,11 @@ public struct DocumentIndex: Sendable {
   /// The `totem.interface` sections.
   private let interfaces: Set<Int>
 
+  private let madeConfiguration = LazyValue<Configuration>()
+
+  /// The meaning of the document, made when it is first used.
+  var configuration: Configuration { madeConfiguration { Configuration(document) } }
+
   /// Indexes a document; takes time linear in its size.
   public init(_ document: Document) { self.init(document, document.fileSections) }
 

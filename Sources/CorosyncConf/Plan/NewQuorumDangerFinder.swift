@@ -10,17 +10,23 @@ struct NewQuorumDangerFinder {
     new = QuorumSettings(subject.new)
   }
 
-  /// The danger of the new settings; nil if there is none, or if the old ones have the same kind of
-  /// danger.
-  var newDanger: QuorumDanger? {
-    // The rules that check files report settings that corosync can't read or refuses at its start.
-    guard old != new, subject.new.document.isWellFormed,
-      new.isVoting || subject.new.quorum.provider == nil, let danger = new.danger
-    else { return nil }
-    switch (old.danger, danger) {
-    case (.splitBrain?, .splitBrain), (.neverQuorate?, .neverQuorate): return nil
-    default: return danger
-    }
+  /// The split brain that the new settings allow; nil if they allow none, or the old ones do too.
+  var newSplitBrain: QuorumDanger.Split? {
+    guard isJudged, case .splitBrain(let split)? = new.danger else { return nil }
+    if case .splitBrain? = old.danger { return nil }
+    return split
+  }
+
+  /// The verdict on all nodes if the new settings never give them quorum, unlike the old ones.
+  var newVerdictWithoutQuorum: QuorumVerdict? {
+    guard isJudged, let verdict = new.verdictIfNeverQuorate else { return nil }
+    return old.verdictIfNeverQuorate == nil ? verdict : nil
+  }
+
+  /// The rules that check files report settings that corosync can't read or refuses at its start.
+  private var isJudged: Bool {
+    old != new && subject.new.document.isWellFormed
+      && (new.isVoting || subject.new.quorum.provider == nil)
   }
 
   /// The range of the value that most likely causes the danger.

@@ -25,9 +25,9 @@ extension QuorumSettings {
   /// the purpose of the option, and is no danger because fencing stops one of them. It is a danger
   /// if each of them can become quorate alone after a start.
   package var danger: QuorumDanger? {
-    guard startFaults.isEmpty, !members.isEmpty else { return nil }
+    guard canStart else { return nil }
     let running = QuorumCluster.running(self)
-    if !running.hasQuorum { return running.verdicts.first.map { .neverQuorate($0) } }
+    if let verdict = running.verdictWithoutQuorum { return .neverQuorate(verdict) }
     if let part = partWithOwnDevice { return .splitBrain(.init(part: part, history: .coldStart)) }
     if let part = lastStandingPart {
       return .splitBrain(.init(part: part, history: .coldStart, isInARow: true))
@@ -40,6 +40,13 @@ extension QuorumSettings {
     let clusters = isPairWithTwoNode ? [starting] : [(.running, running), starting]
     return firstSplitBrain(of: clusters).map { .splitBrain($0) }
   }
+
+  /// The verdict on all nodes together if that is the ``danger``; this needs no search for splits.
+  var verdictIfNeverQuorate: QuorumVerdict? {
+    canStart ? QuorumCluster.running(self).verdictWithoutQuorum : nil
+  }
+
+  private var canStart: Bool { startFaults.isEmpty && !members.isEmpty }
 
   /// The smallest part that becomes quorate after a start because only this part has the device.
   ///
@@ -123,4 +130,8 @@ extension QuorumSettings {
     }
     return nil
   }
+}
+
+extension QuorumCluster {
+  fileprivate var verdictWithoutQuorum: QuorumVerdict? { hasQuorum ? nil : verdicts.first }
 }

@@ -84,7 +84,7 @@ public struct ConvertToKnet: EditOperation {
         EditAdvice.editNodesInstead.following("nothing to convert: \(evidence.reason)")
       ])
     }
-    guard mustEncrypt(index), Configuration(index.document).upgradeTask != nil else {
+    guard mustEncrypt(index), index.configuration.upgradeTask != nil else {
       return Conversion(edits: [], changes: [], needsKey: false, reasonForNone: evidence.reason)
     }
     var draft = KnetConversionBuilder(index, namesKnet: true)

@@ -23,7 +23,7 @@ struct KnetConversionBuilder {
   init(_ index: DocumentIndex, namesKnet: Bool) {
     self.index = index
     self.namesKnet = namesKnet
-    configuration = Configuration(index.document).read(by: .udpu)
+    configuration = index.configuration.read(by: .udpu)
   }
 
   /// Returns a name or a value from the file in quotes, for a message.

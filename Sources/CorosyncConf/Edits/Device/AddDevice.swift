@@ -31,7 +31,7 @@ public struct AddDevice: EditOperation {
   }
 
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
-    let configuration = Configuration(index.document)
+    let configuration = index.configuration
     try Self.refusePresent(in: configuration)
     let requirements = DeviceRequirementsCheck(configuration: configuration)
     try requirements.checkFile()
@@ -86,7 +86,7 @@ public struct RemoveDevice: EditOperation {
       let hasDeviceKeys = !Projection(index.document).entries(prefix: "quorum.device.").isEmpty
       throw hasDeviceKeys ? .deviceKeysOutsideSection : .noDevice
     }
-    let quorumUpdater = QuorumSectionUpdater(Configuration(index.document))
+    let quorumUpdater = QuorumSectionUpdater(index.configuration)
     let removal =
       try UnsetKey(.device).edits(in: index) + quorumUpdater.expectedVotesEdits(deviceVotes: 0)
     guard restoresTwoNode else { return try removal + quorumUpdater.twoNodeEdits(after: removal) }
@@ -108,7 +108,7 @@ public struct SetDevice: EditOperation {
   public init(_ settings: DeviceSettings) { self.settings = settings }
 
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
-    let configuration = Configuration(index.document)
+    let configuration = index.configuration
     try Self.requireDevice(in: configuration)
     try DeviceRequirementsCheck(configuration: configuration).check(settings)
     return try voteEdits(configuration)

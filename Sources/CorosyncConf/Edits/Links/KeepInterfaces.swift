@@ -15,7 +15,7 @@ package struct KeepInterfaces: EditOperation {
 
   package func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     guard hadSectionsForAllOrNone, index.document.isWellFormed else { return [] }
-    let links = InterfaceSectionIndex(Configuration(index.document))
+    let links = InterfaceSectionIndex(index.configuration)
     var edits: [SourceEdit] = []
     for link in links.linksWithoutSection {
       edits += try links.edits(giving: LinkSettings(), to: link)

@@ -10,7 +10,7 @@ extension LazyEditOperation {
     advice: @escaping @Sendable (LinkPrerequisites) -> String = { $0.advice }
   ) -> LazyEditOperation {
     let addition = LazyEditOperation { index throws(EditError) in
-      let configuration = Configuration(index.document)
+      let configuration = index.configuration
       let addresses = try source.addresses(in: configuration)
       func adding(_ number: LinkNumber) -> AddLink {
         AddLink(number, addresses: addresses, settings: settings, allowsHostNames: allowsHostNames)
@@ -44,7 +44,7 @@ extension LazyEditOperation {
       var edits: [SourceEdit] = []
       for (link, other) in [(first, second), (second, first)] {
         var addresses: [NodeID: String] = [:]
-        for node in Configuration(index.document).nodes {
+        for node in index.configuration.nodes {
           if let id = node.id?.value { addresses[id] = node.addresses[other]?.value }
         }
         // Each of the two changes is wrong alone, but both together are right.

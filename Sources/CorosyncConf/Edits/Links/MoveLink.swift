@@ -30,7 +30,7 @@ package struct MoveLink: EditOperation {
   }
 
   package func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
-    let byNode = try addresses.addresses(in: Configuration(index.document))
+    let byNode = try addresses.addresses(in: index.configuration)
     return try ReaddressLink(link, addresses: byNode, allowsHostNames: allowsHostNames)
       .knowing(knownNetworks).edits(in: index)
   }

@@ -18,7 +18,7 @@ public struct SetLink: EditOperation {
   /// Throws ``EditError`` if there is no such link, or if corosync has no use for a setting.
   public func edits(in index: DocumentIndex) throws(EditError) -> [SourceEdit] {
     try index.document.requireWellFormed()
-    let configuration = Configuration(index.document)
+    let configuration = index.configuration
     let links = InterfaceSectionIndex(configuration)
     let present = Set(configuration.links + configuration.interfaces.keys).sorted()
     guard present.contains(link) else {

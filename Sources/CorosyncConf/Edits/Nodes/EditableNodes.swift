@@ -17,7 +17,7 @@ struct EditableNodes {
   init(_ index: DocumentIndex) throws(EditError) {
     try index.document.requireWellFormed()
     self.index = index
-    configuration = Configuration(index.document)
+    configuration = index.configuration
     guard !configuration.nodes.isEmpty else {
       throw .refused(
         "the file has no nodelist", instead: "list its nodes in a nodelist section first")

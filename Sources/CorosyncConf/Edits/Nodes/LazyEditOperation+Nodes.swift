@@ -5,7 +5,7 @@ extension LazyEditOperation {
   package static func removeNodes(_ names: [String], ifNeeded: Bool) -> [LazyEditOperation] {
     names.enumerated().map { position, name in
       LazyEditOperation { index throws(EditError) in
-        let file = Configuration(index.document)
+        let file = index.configuration
         if ifNeeded, file.lacksNode(name) { return [] }
         func willBeSkipped(_ later: String) -> Bool {
           guard ifNeeded else { return false }

@@ -8,7 +8,7 @@ enum NeverQuorateHazard: HazardRule {
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let change = NewQuorumDangerFinder(subject)
     // If the present members lose quorum, another rule reports it.
-    guard case .neverQuorate(let verdict)? = change.newDanger,
+    guard let verdict = change.newVerdictWithoutQuorum,
       QuorumLostHazard.hazards(of: subject).isEmpty
     else { return [] }
     let need =

@@ -28,7 +28,7 @@ enum QuorumLostHazard: HazardRule {
 
   private static func advice(_ state: ClusterState, _ subject: HazardSubject) -> String {
     let change = NewQuorumDangerFinder(subject)
-    if case .neverQuorate? = change.newDanger { return change.advice }
+    if change.newVerdictWithoutQuorum != nil { return change.advice }
     if !state.joinedIDs.isSuperset(of: subject.old.nodeIDs) {
       let hasDeadDevice = subject.new.quorum.device != nil && state.isDeviceDead
       return

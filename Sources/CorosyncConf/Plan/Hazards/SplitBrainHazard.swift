@@ -7,7 +7,7 @@ enum SplitBrainHazard: HazardRule {
 
   static func hazards(of subject: HazardSubject) -> [Hazard] {
     let change = NewQuorumDangerFinder(subject)
-    guard case .splitBrain(let split)? = change.newDanger else { return [] }
+    guard let split = change.newSplitBrain else { return [] }
     let isAlone = split.part.count == 1
     let verb =
       if split.history == .coldStart {
