@@ -117,6 +117,33 @@ import Testing
     }
   }
 
+  @Test(arguments: [false, true], ["", " --force members"])
+  func `a node that joins just before the reload leaves no change open`(
+    isOnPmxcfs: Bool, option: String
+  ) {
+    Cluster.run(isOnPmxcfs: isOnPmxcfs) { cluster in
+      cluster.stopLastNode()
+      cluster.joinLastNodeOnceFileIsWritten()
+      let reply = cluster.type("set totem.join 70\(option)")
+      #expect(reply.status == 4 && !reply.output.contains("did not get"), "\(reply)")
+      #expect(reply.output.contains("doctor --fix") == !isOnPmxcfs, "\(reply)")
+      if !isOnPmxcfs {
+        let repair = cluster.type("doctor --fix")
+        #expect(repair.status == 0, "\(repair)")
+      }
+      let next = cluster.type("set totem.join 70")
+      #expect(next.status == 0 && cluster.lastNodeJoins(), "\(next)")
+    }
+  }
+
+  /// corosync is restarted during the command, and is no member yet when the change is planned anew.
+  @Test(arguments: [(1_500_000_105, false), (1_000_000_033, false), (1_000_000_031, true)])
+  func `a daemon that is starting does not count as stopped`(seed: UInt64, isOnPmxcfs: Bool) {
+    let run = Simulation.run(
+      seed: seed, onPmxcfs: isOnPmxcfs, tellsStory: false, results: KnownResults())
+    #expect(run.failures == [])
+  }
+
   @Test func `an edit of one member is not passed on`() {
     Cluster.run { cluster in
       cluster.stopLastNode()
@@ -167,6 +194,18 @@ extension HalfDoneWorkTests.Cluster {
       state.nodes[state.nodes.count - 1].wasDisabled = true
     }
     pause()
+  }
+
+  fileprivate func joinLastNodeOnceFileIsWritten() {
+    world.start("the operator", on: 2) { [world, file] number in
+      while world.state.withLock({ $0.nodes[0].content == Array(file.utf8) }) {
+        world.wait(number, for: .time(world.now + .milliseconds(1)))
+      }
+      world.state.withLock { state in
+        state.startCorosync(2)
+        state.gather()
+      }
+    }
   }
 
   fileprivate func lastNodeJoins() -> Bool {

@@ -184,6 +184,12 @@ extension Commit {
     }
     // This node comes first: if it has lost a member, the wait for that one would be in vain.
     guard own.holds(), files?.checksOfNodesHold() ?? true else { throw .clusterChanged }
+    // After the first step, a node that starts has a lower `config_version`, and exits.
+    if case .command = role,
+      !StoppedNodeSupplier(context: context).areStillStopped(recipientsOf: edit)
+    {
+      throw .clusterChanged
+    }
     if let reason = observer.interruption { throw .interrupted(reason) }
   }
 

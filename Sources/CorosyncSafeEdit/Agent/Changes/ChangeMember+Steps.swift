@@ -119,7 +119,8 @@ extension ChangeMember {
     // A rollback need not bring back lost members or dead links, and members may have rejoined.
     let before =
       isRollback ? staged.before.keepingMembers(of: current).withoutJoinCounts : staged.before
-    let loader = isRollback || acceptingDeadLinks ? staged.loader.acceptingDeadLinks : staged.loader
+    var loader = isRollback || acceptingDeadLinks ? staged.loader.acceptingDeadLinks : staged.loader
+    if isRollback { loader.undoneChange = staged.held.entry }
     // The closure gets each new state, and returns a reason to stop waiting, or nil to go on. If it
     // stops because of `losses`, these are reported in place of the loader's own failures.
     var losses: [LoadProblem] = []

@@ -422,7 +422,19 @@ extension ChangeOfAllNodes {
     outcome.lostNodes = lost.map(\.label)
     let isQuorate = outcome.state?.quorum?.isQuorate == true
     if losses.hasLostQuorum, isQuorate { outcome.quorumChange = .restored }
-    return outcome
+    return outcome.adding(warningsOfLatecomers(in: outcome.state))
+  }
+
+  /// Returns a warning for each node that has joined during the change, and lacks the rollback file.
+  private func warningsOfLatecomers(in state: ClusterState?) -> [String] {
+    // pmxcfs brings them the shared file.
+    guard !store.backend.distributes, let state, let entry = try? store.journal.entry(id) else {
+      return []
+    }
+    return state.joined.filter { entry.isLatecomer($0.id, running: $0.configVersion) }.map {
+      "\(edit.live.label(of: $0.id)) has joined during the change, and would exit at its next "
+        + "start; \(Referral("to give it the members' file", to: .repair).text)"
+    }
   }
 
   /// Returns the nodes whose agents are gone, and which are members that run the rollback content.

@@ -42,11 +42,22 @@ struct StoppedNodeSupplier: UsesEditContext {
     return nodes
   }
 
+  /// True if corosync is still stopped on the nodes that are to get a change.
+  ///
+  /// A daemon that has just started is no member yet, but may join before the reload.
+  func areStillStopped(recipientsOf edit: PreparedEdit) -> Bool {
+    let nodes = edit.live.nodes.filter { edit.stoppedNodes.recipients.contains($0.label) }
+    return connect(to: nodes).allSatisfy { _, machine in
+      (try? machine.get())?.report.isRunning == false
+    }
+  }
+
   /// Gives nodes the file that the members run, if that is final.
   ///
   /// `labels` are the nodes that a plan has named; nil for all that are not members.
   func supply(_ labels: [String]? = nil) -> SuppliedNodes {
     var result = SuppliedNodes(includesKey: renewal != nil)
+    let labels = labels.map(withoutMembers)
     if labels == [] { return result }
     guard let (live, state) = finalFile() else {
       let advice =
@@ -70,6 +81,14 @@ struct StoppedNodeSupplier: UsesEditContext {
       }
     }
     return result
+  }
+
+  /// Leaves out the nodes that have joined since the plan.
+  private func withoutMembers(_ labels: [String]) -> [String] {
+    guard !labels.isEmpty, let live = try? liveConfiguration(), let state = try? clusterState()
+    else { return labels }
+    let members = live.nodes(in: state.joinedIDs).map(\.label)
+    return labels.filter { !members.contains($0) }
   }
 
   private func failure(of label: String, _ reason: String, _ advice: String) -> Objection {

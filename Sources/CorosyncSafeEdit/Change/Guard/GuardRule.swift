@@ -48,6 +48,8 @@ package struct GuardRule: Sendable, Hashable {
   package let own: RecordedContent?
 
   /// The contents that the members run, including this node; nil for any other content.
+  ///
+  /// A rollback leaves out members for which ``JournalEntry/isLatecomer(_:running:)`` holds.
   package let members: [RecordedContent?]
 
   /// True if all nodes of the change are members.
@@ -131,7 +133,9 @@ extension GuardRule {
     _ entry: JournalEntry, file: RecordedContent, _ state: ClusterState,
     isRollbackSignaled: Bool = false
   ) {
-    let joined = state.joined
+    let joined = state.joined.filter { member in
+      !(file == .rollback && entry.isLatecomer(member.id, running: member.configVersion))
+    }
     self.init(
       record: RecordedStage(entry.stage), file: file,
       own: state.loadedVersion.flatMap(entry.content(withVersion:)),
@@ -156,6 +160,14 @@ extension GuardRule.RecordedStage {
 extension JournalEntry {
   /// The nodes that were members when the change was made.
   var nodes: Set<NodeID> { Set((change.members ?? []).map { NodeID(rawValue: $0) }) }
+
+  /// True for a node that has joined with the old content after the change was recorded.
+  ///
+  /// It has the old settings, and no guard that would write the rollback content. So a rollback
+  /// does not wait for it.
+  func isLatecomer(_ node: NodeID, running version: UInt64?) -> Bool {
+    !nodes.contains(node) && version.flatMap(content(withVersion:)) == .old
+  }
 
   /// True if the user was asked to confirm the change, or could have while its rollback was held.
   var hasWaitedForConfirmation: Bool {

@@ -13,6 +13,9 @@ struct ContentLoader: ReadsLocalNode {
   var perChange: PerChangeOptions
   let cluster: any ClusterRuntime
 
+  /// The change of all nodes whose rollback is verified; nil for any other content.
+  var undoneChange: JournalEntry?
+
   /// The reason why the members did not load the file.
   struct LoadFailure {
     let reason: String
@@ -214,7 +217,7 @@ struct ContentLoader: ReadsLocalNode {
       if wait.reasonToStop != nil { return true }
       wait.failures = Verification.failures(
         of: configuration, version: version, in: state, before: before
-      ).filter { !isForced($0) }
+      ).filter { !isForced($0) && !isOfLatecomer($0) }
       announcer?.announce(
         AwaitedState(wait.failures, of: configuration, version: version)
           ?? AwaitedState(checksOf: configuration, before: before, on: nil))
@@ -314,6 +317,11 @@ struct ContentLoader: ReadsLocalNode {
   /// True for a dead link if the change accepts those.
   private func isAcceptedDeadLink(_ failure: Verification.Failure) -> Bool {
     failure.isDeadLink && perChange.checks.acceptsDeadLinks
+  }
+
+  private func isOfLatecomer(_ failure: Verification.Failure) -> Bool {
+    guard case .memberVersion(let node, let version) = failure else { return false }
+    return undoneChange?.isLatecomer(node, running: version) ?? false
   }
 
   /// True if the user has overridden a failure.
