@@ -21,11 +21,17 @@ struct EditBench {
   /// The cluster that runs the file; nil for a file without a daemon.
   let cluster: LabCluster?
 
+  /// The number of reloads that a change of the token takes in the cluster.
+  let reloads: ReloadCount
+
   /// The path of the program.
   private let program: String
 
   /// Sets the token that all later changes replace.
-  private init(folder: CommandFolder, live: String, cluster: LabCluster? = nil) throws {
+  private init(
+    folder: CommandFolder, live: String, cluster: LabCluster? = nil, reloads: ReloadCount = .once
+  ) throws {
+    self.reloads = reloads
     self.folder = folder
     self.live = live
     self.cluster = cluster
@@ -51,7 +57,7 @@ struct EditBench {
     let cluster = try LabCluster(["--shared", "--links", "2"])
     defer { cluster.takeDown() }
     let live = try cluster.configuration(of: "uno")
-    let bench = try EditBench(folder: folder, live: live, cluster: cluster)
+    let bench = try EditBench(folder: folder, live: live, cluster: cluster, reloads: reloads)
     if reloads == .once { try bench.pinPings() }
     try body(bench)
   }
