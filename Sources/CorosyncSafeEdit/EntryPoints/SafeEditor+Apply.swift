@@ -112,7 +112,7 @@ extension SafeEditor {
   }
 
   /// Returns an editor with this node's daemon, if another command was just restarting that.
-  private func withRestartedDaemon() throws(SafeEditError) -> SafeEditor {
+  func withRestartedDaemon() throws(SafeEditError) -> SafeEditor {
     guard localNode.setup.isFileOfStoppedDaemon else { return self }
     let journal = store.journal
     let live = try rethrowing(

@@ -9,6 +9,15 @@ extension SafeEditor {
 
   /// Finishes the ``unfinishedMove`` without a question; returns nil if there is none.
   package func finishMove() throws(SafeEditError) -> FileOutcome? {
+    // A member may still be making a step for the command that was killed.
+    guard !options.isDryRun, let turn = try CommandTurn(for: self) else {
+      return try finishMoveNow()
+    }
+    defer { turn.end() }
+    return try withRestartedDaemon().finishMoveNow()
+  }
+
+  private func finishMoveNow() throws(SafeEditError) -> FileOutcome? {
     guard let (record, move) = recordOfMove else { return nil }
     var options = options
     options.checks.add(encodedNames: record.forced)
