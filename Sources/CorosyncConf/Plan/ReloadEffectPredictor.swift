@@ -107,7 +107,11 @@ struct ReloadEffectPredictor {
     // If only one of the files has a device, the device's defaults are not in effect in the other.
     if key.section.hasPrefix("quorum.device"), addsOrRemovesDevice { return false }
     if key.cmapKey == "quorum.wait_for_all" {
-      return waitsForAllAfterReload == QuorumSettings(new).isWaitingForAll
+      // If this daemon differs from the old file, other nodes may have restarted with that.
+      let byFile = QuorumSettings(old).isWaitingForAll
+      return [byFile, subject.cluster?.quorum?.hasWaitForAll ?? byFile].allSatisfy {
+        waitsForAllAfterReload(ifWaitingNow: $0) == QuorumSettings(new).isWaitingForAll
+      }
     }
     guard let before = key.valueInEffect(change.old, in: old) else { return false }
     // Two different values can have the same text if they are not UTF-8. Comparing texts says
@@ -119,9 +123,8 @@ struct ReloadEffectPredictor {
   /// A daemon that has started without `wait_for_all` lets it follow `two_node` at each reload.
   ///
   /// Source: the daemon's `votequorum_readconfig`.
-  private var waitsForAllAfterReload: Bool {
+  private func waitsForAllAfterReload(ifWaitingNow waitsNow: Bool) -> Bool {
     let before = QuorumSettings(old)
-    let waitsNow = subject.cluster?.quorum?.hasWaitForAll ?? before.isWaitingForAll
     let followsTwoNode = before.waitForAll == nil && waitsNow == before.twoNode
     return followsTwoNode ? QuorumSettings(new).twoNode : waitsNow
   }
