@@ -15,14 +15,15 @@ extension DeviceTests {
       #expect(inFile.errors.contains("incompatible-with-device"), "\(inFile)")
       let unset = try lab.edit(["unset", "quorum.last_man_standing", "--yes"])
       #expect(unset.status == 0, "\(unset)")
-      // The node would have one of two votes until the device casts its own.
-      let kept = try lab.add("ffsplit", "--force", "quorum-lost")
+      // The node would have one of two votes until the device casts its own, and if that fails.
+      let kept = try lab.add("ffsplit", "--force", "quorum-lost", "--force", "no-node-can-fail")
       #expect(kept.status == 1, "\(kept)")
       #expect(kept.errors.contains("last_man_standing is incompatible"), "\(kept)")
       #expect(kept.errors.contains("device-option-running"), "\(kept)")
       try lab.cluster.stopDaemon("uno")
       try lab.cluster.startDaemon("uno")
-      let added = try lab.add("ffsplit", "--dry-run", "--force", "quorum-lost")
+      let added = try lab.add(
+        "ffsplit", "--dry-run", "--force", "quorum-lost", "--force", "no-node-can-fail")
       #expect(added.status == 0, "\(added)")
     }
   }

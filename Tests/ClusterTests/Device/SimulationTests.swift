@@ -71,7 +71,9 @@ extension DeviceLab {
       "--tie-breaker", scenario.tieBreaker, "--keep-active", scenario.keepActive ? "on" : "off",
     ]
     // No corosync-qdevice is running that other votes could end.
-    let unasked = ["--yes", "--force", "device-ended", "--force", "device-setting-pending"]
+    // Until it is started, the votes of lms are missing.
+    let forced = ["device-ended", "device-setting-pending", "no-node-can-fail"]
+    let unasked = ["--yes"] + forced.flatMap { ["--force", $0] }
     let changed =
       try file().contains("device {")
       ? edit(["qdevice", "set", "--algorithm", scenario.algorithm] + unasked + options)

@@ -86,8 +86,8 @@ extension MovingClusterTests {
       #expect(!terminal.screen.contains("reloads"), "\(terminal.screen)")
       #expect(try lab.edit("set", "totem.join", "61", "--yes", on: "dos").status == 0)
       try terminal.type("y")
-      try terminal.expect("its file was changed meanwhile")
-      #expect(try terminal.end() == 4)
+      try terminal.expect("the file was changed by someone else")
+      #expect(try terminal.end() == 1)
       let file = try lab.commonFile()
       #expect(file.contains("join: 61") && !file.contains("udpu"))
     }

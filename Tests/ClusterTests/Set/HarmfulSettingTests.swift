@@ -24,7 +24,7 @@ extension PlainClusterTests {
       #expect(try lab.commonFile(of: nodes) == before)
 
       let commands = [
-        ["apply", new, "--force", id], ["restore", "last"], ["restore", "last"],
+        ["apply", new, "--force", id], ["restore", "last"], ["restore", "last", "--force", id],
         ["restore", "last"],
       ]
       for command in commands {
@@ -46,13 +46,14 @@ extension PlainClusterTests {
       for (settings, id) in cases { try check(settings, as: id, in: lab, of: ClusterTests.nodes) }
     }
 
-    @Test func syncIsNotHeldUp() throws {
+    @Test func syncSpreadsAnEditByHandOnlyIfForced() throws {
       let lab = try LabCluster.withSSH()
       defer { lab.takeDown() }
       let edited = try lab.commonFile()
         .replacing(/config_version: \d+/, with: "config_version: 9\nblock_unlisted_ips: off")
       try CommandFile.write(Array(edited.utf8), to: lab.configuration(of: "uno"))
-      let result = try lab.edit("sync", "--from", "uno", "--yes")
+      try expectRefusal(of: ["sync", "--from", "uno"], as: "value-ignored", in: lab)
+      let result = try lab.edit("sync", "--from", "uno", "--force", "value-ignored", "--yes")
       #expect(result.status == 0, "\(result)")
       #expect(try lab.commonFile().contains("block_unlisted_ips: off"))
     }
