@@ -16,15 +16,17 @@ extension DeviceTests {
       let unset = try lab.edit(["unset", "quorum.last_man_standing", "--yes"])
       #expect(unset.status == 0, "\(unset)")
       // The node would have one of two votes until the device casts its own, and if that fails.
-      let kept = try lab.add("ffsplit", "--force", "quorum-lost", "--force", "no-node-can-fail")
-      #expect(kept.status == 1, "\(kept)")
+      let refused = try lab.add("ffsplit")
+      #expect(refused.status == 1 && refused.errors.contains("[quorum-lost]"), "\(refused)")
+      // Once that is accepted, a device without a vote costs nothing more, and gets only a warning.
+      let forced = ["--dry-run", "--force", "quorum-lost", "--force", "no-node-can-fail"]
+      let kept = try lab.add("ffsplit", forced)
       #expect(kept.errors.contains("last_man_standing is incompatible"), "\(kept)")
       #expect(kept.errors.contains("device-option-running"), "\(kept)")
       try lab.cluster.stopDaemon("uno")
       try lab.cluster.startDaemon("uno")
-      let added = try lab.add(
-        "ffsplit", "--dry-run", "--force", "quorum-lost", "--force", "no-node-can-fail")
-      #expect(added.status == 0, "\(added)")
+      let added = try lab.add("ffsplit", forced)
+      #expect(added.status == 0 && !added.errors.contains("device-option-running"), "\(added)")
     }
   }
 }

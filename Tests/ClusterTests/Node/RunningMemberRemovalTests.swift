@@ -74,7 +74,7 @@ struct RunningMemberRemovalTests {
     let lab = try LabCluster.withSSH(["--nodes", "4"], file: file)
     defer { lab.takeDown() }
     try lab.require(
-      "corosync-edit node remove cuatro --force member-removed --yes",
+      "corosync-edit node remove cuatro --force member-removed --force tracked-votes-pending --yes",
       prints: "still expects the votes of the removed node")
   }
 

@@ -25,7 +25,7 @@ struct TokenChange {
     // All tokens have four digits, and are four apart. The next change uses the token after this
     // one, and ping timers differ only between tokens that are at least two apart.
     // If the ping timers follow the token, they are also close, because a jump is made in steps.
-    token = 3001 + (bench.reloads == .twice ? number % 100 : number) * 4
+    token = 3001 + (bench.reloads == .twice ? number % 100 + 1 : number) * 4
     try #require((3001...7997).contains(token))
     new = try Self.content(old, token: token)
   }
