@@ -34,11 +34,8 @@ extension SafeEditor {
     throws(SafeEditError) -> ChangeOutcome
   {
     let mayRunJob = !methods.isEmpty || mayStartDevice(for: request)
-    guard mayRunJob, !options.isDryRun, let turn = try CommandTurn(for: self) else {
-      return try applyNow(request, methods)
-    }
-    defer { turn.end() }
-    return try withRestartedDaemon().applyNow(request, methods)
+    guard mayRunJob else { return try applyNow(request, methods) }
+    return try inTurn { editor throws(SafeEditError) in try editor.applyNow(request, methods) }
   }
 
   /// Applies operations in order, like ``apply(_:allowing:)-(EditRequest,_)``.
@@ -111,8 +108,17 @@ extension SafeEditor {
     return (try? jobFolder.record() == nil) ?? false
   }
 
+  /// Does some work in the ``CommandTurn``, which a dry run does not wait for.
+  func inTurn<Outcome>(_ work: (SafeEditor) throws(SafeEditError) -> Outcome)
+    throws(SafeEditError) -> Outcome
+  {
+    guard !options.isDryRun, let turn = try CommandTurn(for: self) else { return try work(self) }
+    defer { turn.end() }
+    return try work(withRestartedDaemon())
+  }
+
   /// Returns an editor with this node's daemon, if another command was just restarting that.
-  func withRestartedDaemon() throws(SafeEditError) -> SafeEditor {
+  private func withRestartedDaemon() throws(SafeEditError) -> SafeEditor {
     guard localNode.setup.isFileOfStoppedDaemon else { return self }
     let journal = store.journal
     let live = try rethrowing(

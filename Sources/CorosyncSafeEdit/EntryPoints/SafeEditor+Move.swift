@@ -10,11 +10,7 @@ extension SafeEditor {
   /// Finishes the ``unfinishedMove`` without a question; returns nil if there is none.
   package func finishMove() throws(SafeEditError) -> FileOutcome? {
     // A member may still be making a step for the command that was killed.
-    guard !options.isDryRun, let turn = try CommandTurn(for: self) else {
-      return try finishMoveNow()
-    }
-    defer { turn.end() }
-    return try withRestartedDaemon().finishMoveNow()
+    try inTurn { editor throws(SafeEditError) in try editor.finishMoveNow() }
   }
 
   private func finishMoveNow() throws(SafeEditError) -> FileOutcome? {

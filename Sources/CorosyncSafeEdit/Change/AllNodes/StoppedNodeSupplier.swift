@@ -57,14 +57,14 @@ struct StoppedNodeSupplier: UsesEditContext {
   /// `labels` are the nodes that a plan has named; nil for all that are not members.
   func supply(_ labels: [String]? = nil) -> SuppliedNodes {
     var result = SuppliedNodes(includesKey: renewal != nil)
-    let labels = labels.map(withoutMembers)
     if labels == [] { return result }
-    guard let (live, state) = finalFile() else {
-      let advice =
-        "keep its corosync stopped until the change has ended, and then run: "
-        + "\(here: "corosync-edit recover")"
-      result.failures = (labels ?? []).map { failure(of: $0, "the change is not final", advice) }
-      return result
+    guard let live = try? liveConfiguration(), let state = try? clusterState() else {
+      return postponing(labels ?? [])
+    }
+    guard isFinal(live, in: state) else {
+      // A node may have joined since the plan.
+      let members = live.nodes(in: state.joinedIDs).map(\.label)
+      return postponing((labels ?? []).filter { !members.contains($0) })
     }
     let nodes = live.nodes(awayFrom: state).filter { labels?.contains($0.label) ?? true }
     lazy var missed = MissedChange.reminders(running: live, in: state, store)
@@ -83,12 +83,14 @@ struct StoppedNodeSupplier: UsesEditContext {
     return result
   }
 
-  /// Leaves out the nodes that have joined since the plan.
-  private func withoutMembers(_ labels: [String]) -> [String] {
-    guard !labels.isEmpty, let live = try? liveConfiguration(), let state = try? clusterState()
-    else { return labels }
-    let members = live.nodes(in: state.joinedIDs).map(\.label)
-    return labels.filter { !members.contains($0) }
+  /// Returns the result for nodes that get nothing, because the members' file may still change.
+  private func postponing(_ labels: [String]) -> SuppliedNodes {
+    let advice =
+      "keep its corosync stopped until the change has ended, and then run: "
+      + "\(here: "corosync-edit recover")"
+    var result = SuppliedNodes(includesKey: renewal != nil)
+    result.failures = labels.map { failure(of: $0, "the change is not final", advice) }
+    return result
   }
 
   private func failure(of label: String, _ reason: String, _ advice: String) -> Objection {
@@ -96,14 +98,11 @@ struct StoppedNodeSupplier: UsesEditContext {
     return Objection(node: label, message: "it did not get \(gift): \(reason)", advice: advice)
   }
 
-  /// Returns the file that all members run; nil if they may still roll it back or replace it.
-  private func finalFile() -> (live: Configuration, state: ClusterState)? {
-    guard let live = try? liveConfiguration(), let state = try? clusterState(),
-      state.versionsOfMembers.allSatisfy({ $0 == live.version }),
-      (try? store.openEntries())?.isEmpty == true,
-      (try? context.seriesRecords.open())?.isEmpty == true
-    else { return nil }
-    return (live, state)
+  /// True if all members run a file, and can no longer roll it back or replace it.
+  private func isFinal(_ live: Configuration, in state: ClusterState) -> Bool {
+    state.versionsOfMembers.allSatisfy { $0 == live.version }
+      && (try? store.openEntries())?.isEmpty == true
+      && (try? context.seriesRecords.open())?.isEmpty == true
   }
 
   /// Returns false if the machine has the file already.
