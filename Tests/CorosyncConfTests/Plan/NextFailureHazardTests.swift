@@ -43,6 +43,15 @@ struct NextFailureHazardTests {
     #expect(hazards("no-node-can-fail", from: old, to: new).isEmpty)
   }
 
+  @Test func `a device is not advised to someone who adds one`() {
+    let found = hazards("no-node-can-fail", from: quorumFile(3), to: quorumFile(3, votes: [1: 2]))
+    #expect(
+      found.map(\.advice) == ["keep the current votes, or first add a node or a quorum device"])
+    let added = hazards(
+      "no-node-can-fail", from: quorumFile(1), to: quorumFile(1, device: Self.ffsplit))
+    #expect(added.map(\.advice) == ["keep the current votes, or first add a node"])
+  }
+
   @Test func `a refusal names the node, and a removal that restores quorum only gets a note`() {
     let (old, new) = (quorumFile(4, votes: [1: 2]), quorumFile(3, votes: [1: 2]))
     let refusal = hazards("no-node-can-fail", from: old, to: new)

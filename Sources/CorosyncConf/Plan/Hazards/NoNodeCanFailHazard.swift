@@ -83,8 +83,9 @@ package enum NoNodeCanFailHazard: HazardRule {
         "first give \(list(unequal.map { escaped($0.label) })) one vote", first.votes?.range
       )
     }
+    let hasDevice = (subject.old.quorum.device ?? subject.new.quorum.device) != nil
     return (
-      "keep the current votes, or first add a node or a quorum device",
+      "keep the current votes, or first add a node" + (hasDevice ? "" : " or a quorum device"),
       changed?.votes?.range ?? subject.new.quorum.device?.votes?.range
     )
   }
