@@ -27,41 +27,47 @@ struct UpgradeTests {
     }
   }
 
-  @Test(arguments: Start.allCases, [false, true])
-  func noResourceStops(start: Start, installsFirst: Bool) throws {
-    let lab = try start.lab("--pacemaker")
-    defer { lab.takeDown() }
-    try lab.require("crm_resource --wait")
-    let stopsBefore = try lab.stops()
-    if installsFirst {
-      try lab.installNewerCorosync(on: ClusterTests.nodes)
-      try lab.require("corosync-edit restart --yes", status: 1, prints: "[build-conflict]")
-      try lab.followAdvice(of: "doctor")
-    } else {
-      try lab.followAdvice(of: "status")
-      try lab.installNewerCorosync(on: ClusterTests.nodes)
+  // The suites with Pacemaker are nested, so that each runs in a process of its own.
+
+  struct Planned {
+    @Test(arguments: Start.allCases, [false, true])
+    func noResourceStops(start: Start, installsFirst: Bool) throws {
+      let lab = try start.lab("--pacemaker")
+      defer { lab.takeDown() }
+      try lab.require("crm_resource --wait")
+      let stopsBefore = try lab.stops()
+      if installsFirst {
+        try lab.installNewerCorosync(on: ClusterTests.nodes)
+        try lab.require("corosync-edit restart --yes", status: 1, prints: "[build-conflict]")
+        try lab.followAdvice(of: "doctor")
+      } else {
+        try lab.followAdvice(of: "status")
+        try lab.installNewerCorosync(on: ClusterTests.nodes)
+      }
+      try lab.require("corosync-edit restart --yes")
+      try lab.expectUpgraded(ClusterTests.nodes)
+      try lab.require("crm_resource --wait")
+      #expect(try lab.stops() == stopsBefore)
+      #expect(try lab.lines(".", in: "/var/log/fence.log").isEmpty)
     }
-    try lab.require("corosync-edit restart --yes")
-    try lab.expectUpgraded(ClusterTests.nodes)
-    try lab.require("crm_resource --wait")
-    #expect(try lab.stops() == stopsBefore)
-    #expect(try lab.lines(".", in: "/var/log/fence.log").isEmpty)
   }
 
-  @Test(arguments: Start.allCases)
-  func aNodeThatWasUpgradedTooEarlyComesBack(start: Start) throws {
-    let lab = try start.lab("--pacemaker")
-    defer { lab.takeDown() }
-    try lab.require("crm_resource --wait")
-    let stopsBefore = try lab.stops()
-    try lab.upgrade("tres", services: ["corosync", "pacemaker"])
-    let report = try lab.require("corosync-edit doctor", on: "tres", status: 1, prints: "3.2.0")
-    #expect(!report.contains("firewall") && !report.contains("corosync-keygen"), "\(report)")
-    try lab.followAdvice(of: "doctor")
-    try lab.expectUpgraded(["tres"])
-    try lab.require("crm_resource --wait")
-    #expect(try lab.stops().subtracting(stopsBefore).allSatisfy { $0.contains(" on tres:") })
-    #expect(try lab.lines(".", in: "/var/log/fence.log").isEmpty)
+  struct TooEarly {
+    @Test(arguments: Start.allCases)
+    func aNodeThatWasUpgradedTooEarlyComesBack(start: Start) throws {
+      let lab = try start.lab("--pacemaker")
+      defer { lab.takeDown() }
+      try lab.require("crm_resource --wait")
+      let stopsBefore = try lab.stops()
+      try lab.upgrade("tres", services: ["corosync", "pacemaker"])
+      let report = try lab.require("corosync-edit doctor", on: "tres", status: 1, prints: "3.2.0")
+      #expect(!report.contains("firewall") && !report.contains("corosync-keygen"), "\(report)")
+      try lab.followAdvice(of: "doctor")
+      try lab.expectUpgraded(["tres"])
+      try lab.require("crm_resource --wait")
+      #expect(try lab.stops().subtracting(stopsBefore).allSatisfy { $0.contains(" on tres:") })
+      #expect(try lab.lines(".", in: "/var/log/fence.log").isEmpty)
+    }
   }
 
   @Test func aNodeThatEncryptsAloneComesBack() throws {
