@@ -29,4 +29,20 @@ extension DeviceTests {
       #expect(added.status == 0 && !added.errors.contains("device-option-running"), "\(added)")
     }
   }
+
+  /// Two such nodes, for which a device without a vote would cost the spare one.
+  @Suite(
+    .deviceLab(nodes: 2, (DeviceLab.provider, DeviceLab.provider + "\n    last_man_standing: 1")))
+  struct RunningOptionOfPairTests {
+    @Test func anOptionThatTheDaemonsKeepRefusesADevice() throws {
+      let lab = try currentLab()
+      let unset = try lab.edit(["unset", "quorum.last_man_standing", "--yes"])
+      #expect(unset.status == 0, "\(unset)")
+      let before = try lab.file()
+      let refused = try lab.add("ffsplit")
+      #expect(refused.status == 1, "\(refused)")
+      #expect(refused.errors.contains("[device-option-running]"), "\(refused)")
+      #expect(try lab.file() == before)
+    }
+  }
 }

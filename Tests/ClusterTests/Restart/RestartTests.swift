@@ -92,6 +92,18 @@ extension MovingClusterTests {
       #expect(file.contains("join: 61") && !file.contains("udpu"))
     }
 
+    @Test func anEditByHandDuringTheQuestionStopsTheRestart() throws {
+      let path = "/etc/corosync/corosync.conf"
+      let terminal = try lab.terminal(LabCluster.program + ["restart", "--all"], on: "uno")
+      try terminal.expect("[y/N]")
+      try lab.require("echo '# by hand' >>\(path)", on: "dos")
+      defer { _ = try? lab.run(["sed", "-i", "/^# by hand$/d", path], on: "dos") }
+      try terminal.type("y")
+      try terminal.expect("its file was changed meanwhile")
+      #expect(try terminal.end() != 0)
+      try lab.require("grep -q '^# by hand$' \(path)", on: "dos")
+    }
+
     @Test func nothingIsWrittenIfTheRestartCouldResetAMachine() throws {
       let before = try lab.commonFile()
       _ = try lab.run(["mkdir", "/run/watchdog-mux.active"], on: "tres")
