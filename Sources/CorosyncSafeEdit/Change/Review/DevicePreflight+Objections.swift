@@ -67,16 +67,23 @@ extension DevicePreflight {
       advice: wayToRemove(option, on: machine))
   }
 
-  /// Returns the advice on removing an option; diskless SBD makes that harder for the tie breaker.
+  /// Returns the advice on removing an option.
+  ///
+  /// Until the device takes over from a tie breaker, the cluster is weaker, which has to be forced.
   private static func wayToRemove(_ option: String, on machine: any MachineEnvironment) -> String {
-    guard option == "auto_tie_breaker", let files = machine.workloadFiles(),
-      SBDSettings(in: files)?.hasDisk == false
-    else {
-      return "first remove it: \(here: "corosync-edit unset \("quorum.\(option)") --restart")"
+    let removal: ShellCommand = "corosync-edit unset \("quorum.\(option)")"
+    guard option == "auto_tie_breaker" else {
+      return "first remove it: \(here: removal.appending(["--restart"]))"
     }
-    let forced = [RuleID.sbdNeedsTieBreaker, .tieBreakerPending].flatMap { ["--force", "\($0)"] }
+    func forcing(_ rules: RuleID...) -> ShellCommand {
+      removal.appending(rules.flatMap { ["--force", "\($0)"] })
+    }
+    guard let files = machine.workloadFiles(), SBDSettings(in: files)?.hasDisk == false else {
+      return "without it, an even split leaves no quorum, so add the device right after this: "
+        + "\(here: forcing(.noNodeCanFail).appending(["--restart"]))"
+    }
     let commands = ShellCommand(inOrder: [
-      "corosync-edit unset \("quorum.\(option)") \(forced)",
+      forcing(.noNodeCanFail, .sbdNeedsTieBreaker, .tieBreakerPending),
       "corosync-edit restart --all",
     ])
     return "without it, diskless SBD resets all nodes in an even split, so add the device right "
