@@ -144,6 +144,13 @@ import Testing
     #expect(run.failures == [])
   }
 
+  /// It is a member for a moment, just when it would get the file.
+  @Test func `a node that starts after the reload is said to lack the file`() {
+    let run = Simulation.run(
+      seed: 1_500_000_168, onPmxcfs: false, tellsStory: false, results: KnownResults())
+    #expect(run.failures == [])
+  }
+
   @Test func `an edit of one member is not passed on`() {
     Cluster.run { cluster in
       cluster.stopLastNode()

@@ -62,8 +62,7 @@ struct StoppedNodeSupplier: UsesEditContext {
       return postponing(labels ?? [])
     }
     guard isFinal(live, in: state) else {
-      // A node may have joined since the plan.
-      let members = live.nodes(in: state.joinedIDs).map(\.label)
+      let members = lastingMembers(of: state, with: live).map(\.label)
       return postponing((labels ?? []).filter { !members.contains($0) })
     }
     let nodes = live.nodes(awayFrom: state).filter { labels?.contains($0.label) ?? true }
@@ -81,6 +80,19 @@ struct StoppedNodeSupplier: UsesEditContext {
       }
     }
     return result
+  }
+
+  /// Leaves out members that have just started with an older file, and are about to exit.
+  ///
+  /// A node whose joining has caused a rollback stays a member, although its file is older.
+  private func lastingMembers(of state: ClusterState, with live: Configuration) -> [Node] {
+    let last = try? store.entries().first
+    let undone = last?.stage == .rolledBack ? last : nil
+    let members = state.joined.filter { member in
+      member.configVersion == live.version
+        || undone?.isLatecomer(member.id, running: member.configVersion) == true
+    }
+    return live.nodes(in: Set(members.map(\.id)))
   }
 
   /// Returns the result for nodes that get nothing, because the members' file may still change.
