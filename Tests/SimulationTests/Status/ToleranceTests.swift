@@ -120,12 +120,15 @@ extension World.State {
   }
 
   /// Returns how many members of a node's partition can stop at once, whichever they are.
-  fileprivate func toleratedFailures(around node: Int) -> Int {
+  ///
+  /// Returns nil if none of them can run resources even now.
+  fileprivate func toleratedFailures(around node: Int) -> Int? {
+    if membersForResources(knownTo: node).isEmpty { return nil }
     let members = nodes[node].corosync.members
     let subsets = members.reduce([Set<Int>()]) { sets, member in
       sets + sets.map { $0.union([member]) }
     }
-    let fatal = subsets.filter { !$0.isEmpty && !survives(stopping: $0, of: members) }
+    let fatal = subsets.filter { !$0.isEmpty && !survives(stopping: $0, around: node) }
     return (fatal.map(\.count).min() ?? members.count) - 1
   }
 
@@ -136,7 +139,7 @@ extension World.State {
     guard output.contains(" may fail") else { return true }
     let members = nodes[node].corosync.members
     let dispensable = Set(
-      members.filter { survives(stopping: [$0], of: members) }.map(Site.name(of:)))
+      members.filter { survives(stopping: [$0], around: node) }.map(Site.name(of:)))
     let words = output.firstMatch(of: /only (.*) may fail/)?.1 ?? ""
     if words == "some nodes" { return !dispensable.isEmpty }
     let named = Set(words.matches(of: /node\d/).map { String($0.0) })
@@ -144,12 +147,22 @@ extension World.State {
     return Set(kinds).count == 1 ? named == dispensable : named.isSubset(of: dispensable)
   }
 
-  /// True if the other members keep quorum, whether or not a node joins that is no member now.
+  /// Returns the members that can run resources; a node without Pacemaker knows only about itself.
+  private func membersForResources(knownTo node: Int) -> Set<Int> {
+    let members = nodes[node].corosync.members
+    guard let own = nodes[node].pacemaker else { return members }
+    if own.isRunning { return members.filter { nodes[$0].pacemaker?.isRunning == true } }
+    return own.isEnabled ? members.subtracting([node]) : members
+  }
+
+  /// True if the other members keep quorum, and one of them can take over the resources.
   ///
   /// A node that reaches only some members may join once the others have stopped. `status` must not
   /// count on its vote, and its file must not cost the members their quorum either.
-  private func survives(stopping stopped: Set<Int>, of members: Set<Int>) -> Bool {
-    [true, false].allSatisfy { survives(stopping: stopped, of: members, withNewcomers: $0) }
+  private func survives(stopping stopped: Set<Int>, around node: Int) -> Bool {
+    if membersForResources(knownTo: node).isSubset(of: stopped) { return false }
+    let members = nodes[node].corosync.members
+    return [true, false].allSatisfy { survives(stopping: stopped, of: members, withNewcomers: $0) }
   }
 
   private func survives(stopping stopped: Set<Int>, of members: Set<Int>, withNewcomers: Bool)
