@@ -34,6 +34,11 @@ package struct ShellCommand: Hashable, Sendable, CustomStringConvertible {
     words.isEmpty ? self : "\(self) \(words)"
   }
 
+  /// Returns the command with a `--force` option for each of the checks.
+  package func forcing(_ checks: some Sequence<some CustomStringConvertible>) -> ShellCommand {
+    appending(checks.flatMap { ["--force", $0.description] })
+  }
+
   private static func needsNoQuotes(_ word: some StringProtocol) -> Bool {
     // zsh replaces "=name" with the path of a program.
     if word.isEmpty || word.hasPrefix("=") { return false }

@@ -7,7 +7,7 @@ extension Configuration {
   /// Returns a command that changes the tie breaker, with the restart that brings it into effect.
   func restartingUnderSBD(_ change: ShellCommand) -> ShellCommand {
     if isRollingRestartSafeUnderSBD { return change.appending(["--restart"]) }
-    let withoutRestart = change.appending(["--force", Hazard.ID.tieBreakerPending.rawValue])
+    let withoutRestart = change.forcing([Hazard.ID.tieBreakerPending])
     return ShellCommand(inOrder: [withoutRestart, commandToRestartUnderSBD])
   }
 

@@ -131,7 +131,7 @@ package struct ExpectedVotesPreflight {
     let uncastVotes = state.hasDeviceVote ? 0 : QuorumSettings(file).votesOfDevice ?? 0
     let way = WayToRegainQuorum(votes: state.quorum?.totalVotes ?? 1, uncastVotes: uncastVotes)
     if way.isBlockedByDevice(isWaiting: state.quorum?.isWaitingForAll ?? false) { return nil }
-    return (condition, way.command.appending(ids.flatMap { ["--force", $0] }))
+    return (condition, way.command.forcing(ids))
   }
 
   private static func adviceOnDevice(_ rescue: WayToRegainQuorum, _ members: String) -> [String] {

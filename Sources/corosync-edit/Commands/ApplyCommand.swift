@@ -182,7 +182,7 @@ struct ApplyCommand: ChangingCommand {
 
   /// Returns the way to put a backup in place, given the `apply` command that names it.
   static func hintToRestore(with apply: ShellCommand) -> String {
-    "to restore this file, and undo all changes since: \(apply.appending(["--force", "base"]))"
+    "to restore this file, and undo all changes since: \(apply.forcing(["base"]))"
   }
 
   /// The change that replaced the content from which the candidate was made.

@@ -75,15 +75,12 @@ extension DevicePreflight {
     guard option == "auto_tie_breaker" else {
       return "first remove it: \(here: removal.appending(["--restart"]))"
     }
-    func forcing(_ rules: RuleID...) -> ShellCommand {
-      removal.appending(rules.flatMap { ["--force", "\($0)"] })
-    }
     guard let files = machine.workloadFiles(), SBDSettings(in: files)?.hasDisk == false else {
       return "without it, an even split leaves no quorum, so add the device right after this: "
-        + "\(here: forcing(.noNodeCanFail).appending(["--restart"]))"
+        + "\(here: removal.forcing([RuleID.noNodeCanFail]).appending(["--restart"]))"
     }
     let commands = ShellCommand(inOrder: [
-      forcing(.noNodeCanFail, .sbdNeedsTieBreaker, .tieBreakerPending),
+      removal.forcing([RuleID.noNodeCanFail, .sbdNeedsTieBreaker, .tieBreakerPending]),
       "corosync-edit restart --all",
     ])
     return "without it, diskless SBD resets all nodes in an even split, so add the device right "

@@ -186,8 +186,7 @@ extension EditOutcome {
   /// Returns the outcome of a step that goes on waiting, because Ctrl-C would have done harm.
   fileprivate func withRollbackRefused(for harm: [Objection]) -> EditOutcome {
     let rollback: ShellCommand = "corosync-edit rollback"
-    let forced = rollback.appending(harm.flatMap { ["--force", $0.id] })
-    let way = "to roll it back anyway: \(here: forced)"
+    let way = "to roll it back anyway: \(here: rollback.forcing(harm.map(\.id)))"
     return held(as: FailureAccount(causes: harm, state: [way], nextStep: .doctor))
   }
 }

@@ -82,7 +82,7 @@ struct AdvisedStep: Hashable, Sendable {
   /// Returns this step with the `--force` options for some objections, and with their risks.
   func overriding(_ objections: [Objection]) -> AdvisedStep {
     var step = self
-    step.command = command.appending(objections.map(\.id).uniqued().flatMap { ["--force", $0] })
+    step.command = command.forcing(objections.map(\.id).uniqued())
     step.overridden.formUnion(CheckName.set(of: objections.map(\.id)))
     step.risks += objections.map { objection in
       "risk of --force \(objection.id): \(objection)"

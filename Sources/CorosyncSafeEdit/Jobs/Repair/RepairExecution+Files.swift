@@ -130,7 +130,7 @@ extension RepairOutcome.SavedEdit {
       .uniqued(on: \.id)
     let apply: ShellCommand =
       "corosync-edit apply \(path) \(needsRestart ? "--restart" : "--in-steps")"
-    let forced = apply.appending(unavoidable.flatMap { ["--force", $0.id.rawValue] })
+    let forced = apply.forcing(unavoidable.map(\.id))
     self.init(
       node: machine.label, path: path, command: machine.state.line(forced).description,
       risks: unavoidable.map { "risk of --force \($0.id.rawValue): \($0.message)" })

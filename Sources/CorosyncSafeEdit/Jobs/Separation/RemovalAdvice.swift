@@ -40,8 +40,7 @@ struct RemovalAdvice {
       return "only a node with quorum can remove \(escaped(name)); to find one: "
         + "\(here: "corosync-edit doctor")"
     }
-    let forced = Cause.separation(of: name)
-      .appending(["--force", SeparationCheck.stillCounted.rawValue])
+    let forced = Cause.separation(of: name).forcing([SeparationCheck.stillCounted.rawValue])
     return "no node has quorum, so none can remove \(escaped(name)); to dissolve the cluster, run "
       + "this on every node, with its own name: \(here: forced)"
   }

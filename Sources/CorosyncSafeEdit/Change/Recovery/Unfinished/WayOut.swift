@@ -67,8 +67,7 @@ package struct WayOut: Hashable, Sendable {
   }
 
   var command: ShellCommand {
-    let checks = keptOverrides.union(overrides.map(\.id)).sorted()
-    return plainCommand.appending(checks.flatMap { ["--force", $0] })
+    plainCommand.forcing(keptOverrides.union(overrides.map(\.id)).sorted())
   }
 
   var purpose: String {
