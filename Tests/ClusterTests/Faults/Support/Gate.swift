@@ -1,7 +1,7 @@
 import Glibc
 import TestSupport
 
-/// Stops the main thread of a program at a call while strace attaches to another thread.
+/// Stops the main thread of a program after a call while strace attaches to another thread.
 struct Gate {
   let helper: HelperThread
 
@@ -16,7 +16,7 @@ struct Gate {
     // The delay never passes, because it ends with this strace.
     let holding =
       ["strace", "-o", file, "-e", "trace=\(name)"]
-      + ["-e", "inject=\(name):delay_enter=120000000:when=\(helper.gate.number)"]
+      + ["-e", "inject=\(name):delay_exit=120000000:when=\(helper.gate.number)"]
     let program = try CommandProcess(change.bench.prefix + holding + change.command)
     let arrival = poll(within: .seconds(30)) { waitingHelper(of: program.id, file) }
     guard let (process, thread) = arrival else {

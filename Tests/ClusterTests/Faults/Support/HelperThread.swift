@@ -3,13 +3,13 @@ import TestSupport
 /// A second thread of the program, which waits for work from the main thread.
 ///
 /// strace counts the calls of each thread separately, but takes one number for all of them. So the
-/// main thread is stopped at a call, the gate, at which the helper waits. Then only the helper is
+/// main thread is stopped after a call, the gate, while the helper waits. Then only the helper is
 /// traced, and its calls are counted from there.
 struct HelperThread {
-  /// The position among the helper threads, in the order of their creation.
+  /// The number of older threads that still run at the gate, besides the main one.
   let ordinal: Int
 
-  /// The call at which the main thread is stopped.
+  /// The call after which the main thread is stopped.
   let gate: TraceCall
 
   /// The helper's calls in the range after the gate, with their numbers counted from the gate.
@@ -23,12 +23,11 @@ struct HelperThread {
 
   /// All helper threads of a run.
   static func all(in trace: ChangeTrace) -> [HelperThread] {
-    // Some threads do one job before the lock. On a busy machine they may exit after it.
-    let early = Set(trace.calls[..<trace.range.lowerBound].map(\.thread))
-    let ended = early.intersection(trace.calls.filter { $0.name == "exit" }.map(\.thread))
-    let threads = Set(trace.calls.map(\.thread)).subtracting(ended)
-    return inOrderOfCreation(threads, after: trace.main).enumerated()
-      .compactMap { HelperThread($1, ordinal: $0, in: trace) }
+    let ended = Set(trace.calls.filter { $0.name == "exit" }.map(\.thread))
+    let threads = inOrderOfCreation(Set(trace.calls.map(\.thread)), after: trace.main)
+    return threads.enumerated().compactMap { index, thread in
+      HelperThread(thread, ordinal: threads[..<index].count { !ended.contains($0) }, in: trace)
+    }
   }
 
   /// Returns the threads besides the main one, the oldest first.
@@ -44,14 +43,11 @@ struct HelperThread {
     let range = trace.range
     guard let first = own.first, let last = own.last, last >= range.lowerBound else { return nil }
     let isOlder = first < range.lowerBound
-    let waiting =
-      isOlder
-      ? own.last { $0 < range.lowerBound && trace.calls[$0].name == "read" }
-      : own.first { trace.calls[$0].name == "read" }
-    let gate =
-      isOlder
-      ? range.lowerBound
-      : Self.gate(before: first, in: trace)
+    let waits = own.filter {
+      trace.calls[$0].name == "read" && trace.calls[$0].text.contains("[eventfd]")
+    }
+    let waiting = isOlder ? waits.last { $0 < range.lowerBound } : waits.first
+    let gate = isOlder ? range.lowerBound : Self.creation(before: first, in: trace)
     guard let waiting, let gate else { return nil }
     var counts: [String: Int] = [:]
     var points: [(call: TraceCall, number: Int)] = []
@@ -70,12 +66,8 @@ struct HelperThread {
     startup = isOlder ? 0 : own.count { $0 <= waiting }
   }
 
-  /// The first message to a thread, which is the main thread's first write after creating it.
-  private static func gate(before first: Int, in trace: ChangeTrace) -> Int? {
-    let making = trace.calls[..<first].lastIndex {
-      $0.thread == trace.main && $0.name.hasPrefix("clone")
-    }
-    guard let making else { return nil }
-    return trace.calls[making...].firstIndex { $0.thread == trace.main && $0.name == "write" }
+  /// The call that creates a thread, given the first call of that thread.
+  private static func creation(before first: Int, in trace: ChangeTrace) -> Int? {
+    trace.calls[..<first].lastIndex { $0.thread == trace.main && $0.name.hasPrefix("clone") }
   }
 }
