@@ -13,6 +13,8 @@ extension LabCluster {
 
   func plugIn(_ node: String, networks: [Int] = [0, 1]) throws {
     for network in networks { try mend(node, network: network) }
+    // A login would fail with an ARP request from before, which nobody could answer.
+    try require("ip neigh flush nud incomplete nud failed")
   }
 
   /// Starts what a boot would; a corosync with an old file may exit at once.

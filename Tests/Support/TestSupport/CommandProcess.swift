@@ -75,7 +75,7 @@ public final class CommandProcess {
       }
       if let limit, let deadline, ContinuousClock.now >= deadline {
         kill()
-        throw CommandFailure("\(arguments) did not end within \(limit)")
+        throw CommandFailure("\(arguments) did not end within \(limit); errors: \(errorsSoFar)")
       }
       usleep(pause)
       pause = min(pause * 2, 4000)
