@@ -71,12 +71,12 @@ final class CommandTurn {
   private static func rivals(onMachinesOf nodes: [Node], besides own: NodeID, by reach: NodeReach)
     -> [Rival]
   {
-    let destinations = nodes.map { reach.destination(of: $0) }
+    // With an address that leads back to this machine, the command would wait for itself.
+    let destinations = nodes.map { reach.destination(of: $0).elsewhere }
     var rivals: [Rival] = []
     let results = reach.machinesWithoutPassword(at: destinations)
     for case (let destination, .success(let machine)) in zip(destinations, results) {
-      // With an address that leads back to this machine, the command would wait for itself.
-      guard let id = destination.id, machine.report.cluster?.node != own.rawValue else { continue }
+      guard let id = destination.id else { continue }
       rivals.append(Rival(connection: machine.connection, hasPriority: id < own))
     }
     return rivals

@@ -52,6 +52,33 @@ import Testing
     #expect(failures.isEmpty, "\(failures.joined(separator: "\n"))")
   }
 
+  /// The old address of dos now belongs to uno, and no corosync runs that could tell them apart.
+  @Test func recoverDoesNotMistakeThisMachineForAnotherNode() throws {
+    let scenario = RenumberingScenario { scenario in
+      scenario.nodeCount = 2
+      scenario.moved = [0, 1]
+      scenario.addresses = .rotated
+    }
+    var cluster = try RenumberedLab(scenario)
+    let lab = cluster.lab
+    defer { lab.takeDown() }
+    try cluster.renumber()
+    let wanted = try cluster.offer(scenario.renumbering(cluster.formerFile, cluster.prefix))
+    let apply = TypedCommand(arguments: ["apply", wanted, "--in-steps"], on: "uno")
+    _ = try cluster.run(apply, killedInStep: 1)
+    for node in ["uno", "dos"] { try lab.require("systemctl stop corosync", on: node) }
+    let files = try cluster.contents()
+
+    try lab.ssh("stop", "dos")
+    let refusal = try lab.run(["sh", "-c", "corosync-edit recover"], on: "uno")
+    #expect(refusal.status != 0 && refusal.errors.contains("[unreachable]"), "\(refusal)")
+    #expect(try cluster.contents() == files)
+
+    try lab.ssh("start", "dos")
+    try lab.require("corosync-edit recover")
+    #expect(try cluster.faults() + cluster.faultsOfLinks() == [])
+  }
+
   @Suite(.serialized) struct OwnFiles {
     @Test(arguments: scenarios(onPmxcfs: false))
     func theAdviceFinishesARenumbering(scenario: RenumberingScenario) throws { try play(scenario) }

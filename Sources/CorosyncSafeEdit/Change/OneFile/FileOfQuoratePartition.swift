@@ -29,7 +29,7 @@ struct FileOfQuoratePartition: UsesEditContext {
     guard let wanted = request.configuration(over: live, context), wanted.document.isWellFormed
     else { return nil }
     let destinations = wanted.nodes(besides: context.localMachine.thisMachine).map {
-      reach.destination(of: $0)
+      reach.destination(of: $0).elsewhere
     }
     let (machines, unreachable) = reach.machinesWithoutPassword(at: destinations).valuesAndErrors()
     let members = machines.filter { machine in

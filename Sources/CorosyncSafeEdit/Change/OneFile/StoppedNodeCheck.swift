@@ -21,7 +21,8 @@ struct StoppedNodeCheck {
     var unreachable: [UnreachableNode] = []
     var running: [String] = []
     var stopped: [String] = []
-    for (node, answer) in zip(peers, reach.reports(of: peers.map { reach.destination(of: $0) })) {
+    let answers = reach.reports(of: peers.map { reach.destination(of: $0).elsewhere })
+    for (node, answer) in zip(peers, answers) {
       switch answer {
       case .success(let report) where report.bytes == edit.bytes || report.hasAndRunsExample:
         continue

@@ -266,6 +266,8 @@ final class JobContext {
     let live = (try? editor?.store.read()).flatMap { editor?.configuration($0.bytes) }
     let identityOfNode = editor?.identities()
     let local = (try? editor?.clusterState())?.localNode
+    let here = findThisMachine(among: lost, localNode: local)
+    let isThisMachineKnown = here != nil || connections.values.contains(where: \.isHere)
     let destinations = lost.map { machine in
       let id = NodeID(rawValue: machine.id)
       var destination = reach.destination(
@@ -273,10 +275,10 @@ final class JobContext {
       if machine.isMember {
         let node = live?.nodes(in: [id]).first
         destination.identity = node.flatMap { identityOfNode?($0) }
+        destination.isElsewhere = isThisMachineKnown && machine.name != here?.name
       }
       return destination
     }
-    let here = findThisMachine(among: lost, localNode: local)
     let (reached, missing) = reach.machines(
       at: destinations, from: here.map { NodeID(rawValue: $0.id) }, state: runner.state.path)
     for machine in lost { connections[machine.name] = reached.first { $0.label == machine.name } }

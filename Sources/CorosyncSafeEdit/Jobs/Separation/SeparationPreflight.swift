@@ -72,7 +72,8 @@ struct SeparationPreflight {
     let peers = file.nodes.filter { $0.label != ownLabel }
     try refuseMembership(with: peers)
     let reach = context.runner.reach
-    let answers = Array(zip(peers, reach.reports(of: peers.map { reach.destination(of: $0) })))
+    let destinations = peers.map { reach.destination(of: $0).elsewhere }
+    let answers = Array(zip(peers, reach.reports(of: destinations)))
     // If a quorate partition has removed this node, the other nodes don't matter: they can't
     // change the file.
     let isRemoved = answers.contains { _, answer in

@@ -17,6 +17,9 @@ final class NodeConnection: Sendable {
 
   /// The node that the report of the machine must fit; nil if any machine may answer.
   private let identity: ExpectedNodeIdentity?
+
+  /// This machine, if it must not be the one that answers.
+  private let origin: (any MachineEnvironment)?
   private let process: PipedProcess
 
   /// The ssh target that was used; nil for this machine.
@@ -74,6 +77,7 @@ final class NodeConnection: Sendable {
     expected = destination.id
     self.target = target
     identity = destination.identity
+    origin = destination.isElsewhere ? reach.machine : nil
     let process: PipedProcess
     do {
       process = try reach.machine.startAgent(
@@ -232,6 +236,9 @@ extension NodeConnection {
     guard let report = machine else { return try expectNode() }
     if let mismatch = identity?.mismatch(with: report) {
       throw Failure(reason: mismatch, kind: .stranger)
+    }
+    if origin?.isSender(of: report) == true {
+      throw Failure(reason: "the host that answered is this machine", kind: .stranger)
     }
   }
 

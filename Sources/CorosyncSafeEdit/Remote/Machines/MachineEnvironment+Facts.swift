@@ -12,6 +12,11 @@ extension MachineEnvironment {
   /// The program that starts the workloads of lost nodes; nil if there is none.
   var resourceManager: String? { workloadFiles().flatMap { Workloads.manager(in: $0) } }
 
+  /// Returns true if a report is this machine's own; a clone has other addresses.
+  func isSender(of report: MachineState) -> Bool {
+    report.hostName == identity.host && Set(report.ipAddresses) == Set(addresses)
+  }
+
   /// Returns those of the addresses at which a machine answers within a second.
   func answering(_ addresses: [IPAddress]) -> Set<IPAddress> {
     network.answering(addresses, within: .seconds(1)).value

@@ -19,6 +19,19 @@ struct MachineToReach: Sendable {
   /// True if its corosync is a member, so that its first address will probably answer.
   var isMember = false
 
+  /// True if it is known to be another machine than this one.
+  ///
+  /// After nodes have exchanged addresses, one of its targets can lead back here. While corosync is
+  /// stopped, no nodeid reveals that.
+  var isElsewhere = false
+
+  /// The same machine, known not to be this one.
+  var elsewhere: MachineToReach {
+    var destination = self
+    destination.isElsewhere = true
+    return destination
+  }
+
   /// The same machine, known to be a member.
   var ofMember: MachineToReach {
     var destination = self
