@@ -90,4 +90,13 @@ struct ResourcePlacementTests {
       try lab.require("\(placement) restart --all", prints: "undisturbed")
     }
   }
+
+  /// If the DC stops first, another Pacemaker may wait two minutes for an election before it stops.
+  @Test(.enabled(if: TestRun.isThorough, "takes three minutes; COROSYNC_LABS=all runs it"))
+  func aRestartOutwaitsAnElectionThatTimesOut() throws {
+    try lab.require("\(placement) set-up plain")
+    try lab.beforeSystemctl(#"[ "$*" != "stop pacemaker.service" ] || sleep 125"#) {
+      try lab.require("\(placement) restart --all", prints: "undisturbed")
+    }
+  }
 }

@@ -61,8 +61,15 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
   ///
   /// Pacemaker's start waits for sbd, which sleeps for `SBD_DELAY_START` at every start. systemd
   /// applies the units' own timeouts meanwhile.
+  ///
+  /// Its stop needs a DC. If the DC has just left, the election can wait in vain for the votes of
+  /// other nodes that are stopping, until its `election-timeout` of two minutes.
   func extraSeconds(for action: Action) -> Int {
-    self == .pacemaker && action == .start ? 30 * 60 : 0
+    switch (self, action) {
+    case (.pacemaker, .start): 30 * 60
+    case (.pacemaker, .stop): 2 * 60
+    default: 0
+    }
   }
 
   /// The full name of the systemd unit.
@@ -122,7 +129,7 @@ package struct SystemService: Codable, Sendable, Hashable, CustomStringConvertib
       } else if action == .enable || action == .disable {
         try Self.run("update-rc.d", name, action.rawValue)
       } else {
-        try Self.run("service", name, action.rawValue)
+        try Self.run("service", name, action.rawValue, extraSeconds: extraSeconds(for: action))
       }
     guard result.isSuccess else { throw refusal("failed to \(action.rawValue)", result) }
   }
